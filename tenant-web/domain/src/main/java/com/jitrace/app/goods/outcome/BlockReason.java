@@ -47,7 +47,7 @@ public enum BlockReason {
     INCOMPLETE,
     /** They were made at the assembly bench and are not checked yet. */
     UNCHECKED,
-    /** They were made at the assembly bench and contain held or recalled parts. */
+    /** They contain held or recalled parts. */
     BLOCKED_PARTS,
     /** A rule of an industry pack stops the step; {@link BlockedGoods#other} is the code of its finding. */
     PACK_RULE,

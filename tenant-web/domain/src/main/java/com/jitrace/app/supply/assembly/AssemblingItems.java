@@ -60,10 +60,17 @@ public class AssemblingItems {
     private final LotPicker picker;
     private final BenchMovements movements;
     private final CountedFlows flows;
+    private final BlockedContentsRule contents;
 
     @Inject
     AssemblingItems(
-            UnitOfWork unitOfWork, BenchReader reader, LotPicker picker, BenchMovements movements, CountedFlows flows) {
+            UnitOfWork unitOfWork,
+            BenchReader reader,
+            LotPicker picker,
+            BenchMovements movements,
+            CountedFlows flows,
+            BlockedContentsRule contents) {
+        this.contents = contents;
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.picker = picker;
@@ -110,7 +117,12 @@ public class AssemblingItems {
                     AsBuilt built = AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole)
                             .and(byCode)
                             .and(picked.refusals())
-                            .and(heldBack(bench));
+                            .and(heldBack(bench, unitOfWork.user().organisation()))
+                            .and(
+                                    item.brand().equals(unitOfWork.user().organisation())
+                                            ? List.of()
+                                            : heldBack(bench, item.brand()))
+                            .and(contents.refusals(bench.parts()));
                     return isMadeNow(item)
                             ? built.without("assembly.item-not-commissioned")
                             : built.without(AsBuilt.SOLD);
@@ -124,9 +136,9 @@ public class AssemblingItems {
                 && item.brand().equals(unitOfWork.user().organisation());
     }
 
-    /** Parts and lots that this organisation holds back because of their quality. */
-    private List<Refusal> heldBack(AssemblySnapshot bench) {
-        return unitOfWork.inOwnDatabase(session -> {
+    /** Parts and lots that an organisation holds back because of their quality. */
+    private List<Refusal> heldBack(AssemblySnapshot bench, OrganisationId by) {
+        return unitOfWork.inDatabaseOf(by, session -> {
             Holds holds = new Holds(session);
             List<Refusal> held = new ArrayList<>();
             bench.parts().stream()

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ReadModel;

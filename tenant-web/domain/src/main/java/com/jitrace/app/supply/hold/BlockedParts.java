@@ -63,12 +63,16 @@ public final class BlockedParts {
         return bits;
     }
 
-    /** Whether pieces without codes are held or recalled, by their lot or their product. */
-    public boolean concernsLot(String product, String lot) {
-        return holds("").stream().anyMatch(hold -> hold.target().equals(lot))
-                || recalls.stream()
-                        .map(recall -> recall.target().target())
-                        .anyMatch(target -> target.equals(lot) || target.equals(product));
+    /** For pieces without codes. */
+    boolean isHeld(String lot) {
+        return holds("").stream().anyMatch(hold -> hold.target().equals(lot));
+    }
+
+    /** For pieces without codes. */
+    boolean isRecalled(String product, String lot) {
+        return recalls.stream()
+                .map(recall -> recall.target().target())
+                .anyMatch(target -> target.equals(lot) || target.equals(product));
     }
 
     private List<PartHold.Target> holds(String ref) {

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.trace.WhereUsed;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Copies a supplier's notice to a manufacturer. The manufacturer gets it only when, according to its own read model, it holds, held or expects some of the goods; until then it is tried again. */
+/** Copies a supplier's notice to a manufacturer. It gets it once some of the goods have left the supplier, also inside other items; until then it is tried again. */
 @ApplicationScoped
 class CopyingNotices implements Subscriber {
     private final Databases databases;
@@ -23,9 +24,17 @@ class CopyingNotices implements Subscriber {
     private final ReadModel model;
     private final Events events;
     private final Clock clock;
+    private final WhereUsed whereUsed;
 
     @Inject
-    CopyingNotices(Databases databases, Organisations organisations, ReadModel model, Events events, Clock clock) {
+    CopyingNotices(
+            Databases databases,
+            Organisations organisations,
+            ReadModel model,
+            Events events,
+            Clock clock,
+            WhereUsed whereUsed) {
+        this.whereUsed = whereUsed;
         this.databases = databases;
         this.organisations = organisations;
         this.model = model;
@@ -76,12 +85,16 @@ class CopyingNotices implements Subscriber {
         NoticeDelivery delivery = message.delivery();
         String party = organisations.brandParty(delivery.tenant());
         String supplierName = organisations.find(supplier).orElseThrow().name();
+        WhereUsed.Spread spread = whereUsed.spread(delivery.tenant(), new Origin("", "", message.items()));
+        boolean haveLeft = spread.anySold()
+                || !Set.of(delivery.party()).containsAll(spread.byParty().keySet());
         return databases.of(delivery.tenant(), session -> {
             if (session.find(QualityNotice.class, delivery.id()) != null) {
                 return true;
             }
-            boolean concerned =
-                    message.items().stream().anyMatch(some -> model.concerns(session, some.ref(), some.span(), party));
+            boolean concerned = haveLeft
+                    || message.items().stream()
+                            .anyMatch(some -> model.concerns(session, some.ref(), some.span(), party));
             if (concerned) {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
                 session.persist(copy);

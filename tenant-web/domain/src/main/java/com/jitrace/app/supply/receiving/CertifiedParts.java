@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.RecordedDeviations;
 import com.jitrace.app.supply.part.RecordedLots;
@@ -71,6 +72,7 @@ final class CertifiedParts {
     private final class Batch {
         private final String ref;
         private final String product;
+        private final BlockedContents.Found contents;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, Making> makings = new HashMap<>();
         private final Map<Integer, List<Finding>> findings = new HashMap<>();
@@ -79,6 +81,7 @@ final class CertifiedParts {
         Batch(String ref, String product, Run.Span span, List<Run> runs) {
             this.ref = ref;
             this.product = product;
+            this.contents = new BlockedContents(session, model, blocked).inside(ref, span);
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
             Sql.of(
                             "SELECT first_index, last_index, author, act, region, block_time FROM rm_event WHERE ref = ? AND act IN ('commission', 'release')"
@@ -132,7 +135,10 @@ final class CertifiedParts {
                                     index,
                                     state,
                                     new ScanFacts.Warnings(
-                                            recalled.get(index - run.first()), held.get(index - run.first()))),
+                                            recalled.get(index - run.first())
+                                                    || contents.recalled().get(index),
+                                            held.get(index - run.first())
+                                                    || contents.held().get(index))),
                             PartStanding.UNSEEN.and(findings.getOrDefault(index, List.of()))));
         }
 

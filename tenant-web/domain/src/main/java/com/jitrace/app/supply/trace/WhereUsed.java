@@ -15,6 +15,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Finds every item that now contains some goods, level by level. Items are kept as bit sets, so that a million of them need a few megabytes. */
@@ -28,6 +31,11 @@ public class WhereUsed {
 
         void add(String ref, int first, int last) {
             of(ref).set(first, last + 1);
+        }
+
+        /** Adds those of first…last that are among the bits. */
+        void addAmong(String ref, BitSet bits, int first, int last) {
+            bits.get(first, last + 1).stream().forEach(offset -> of(ref).set(first + offset));
         }
 
         private BitSet of(String ref) {
@@ -107,6 +115,47 @@ public class WhereUsed {
             fresh = all.take(above(fresh));
         }
         return new Found(all, !fresh.isEmpty());
+    }
+
+    /**
+     * Where goods are, also inside other items.
+     *
+     * @param byParty what each party holds, expects or has built in
+     */
+    public record Spread(Map<String, List<Origin.Stretch>> byParty, boolean anySold) {}
+
+    /** For goods of this brand, whose database has every step of them. */
+    public Spread spread(OrganisationId brand, Origin origin) {
+        Items all = of(brand, origin).items();
+        origin.items()
+                .forEach(some ->
+                        all.add(some.ref(), some.span().first(), some.span().last()));
+        Map<String, Items> byParty = new TreeMap<>();
+        Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
+        Items sold = new Items();
+        all.byRef.forEach((ref, bits) -> databases.of(brand, session -> {
+            Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);
+            new Genealogy(session)
+                    .fittings(ref, span)
+                    .forEach(
+                            fitted -> itemsOf.apply(fitted.party()).addAmong(ref, bits, fitted.first(), fitted.last()));
+            model.standings(session, ref, span.first(), span.last(), (first, last, status, custodian, addressee) -> {
+                if (status.equals(ItemState.SOLD)) {
+                    sold.addAmong(ref, bits, first, last);
+                } else if (status.equals(ItemState.RELEASED)) {
+                    Stream.of(custodian, addressee)
+                            .filter(party -> !party.isEmpty())
+                            .forEach(party -> itemsOf.apply(party).addAmong(ref, bits, first, last));
+                }
+            });
+            return true;
+        }));
+        byParty.values().removeIf(Items::isEmpty);
+        return new Spread(
+                byParty.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, party -> party.getValue().stretches())),
+                !sold.isEmpty());
     }
 
     private List<String> holders(OrganisationId self, String lot) {

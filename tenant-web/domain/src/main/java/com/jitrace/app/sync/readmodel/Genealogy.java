@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.ArrayList;
@@ -93,6 +95,57 @@ public record Genealogy(Session session) {
                 }
             }
         });
+    }
+
+    /** Parts first…last of a batch that are in the item with this index. */
+    public record CodedContent(int item, String ref, int first, int last) {}
+
+    /** Pieces without codes that are in the item with this index. */
+    public record CountedContent(int item, String product, String lot) {}
+
+    /** Parts first…last that are in some item, and the party that built them in. */
+    public record Fitting(int first, int last, String party) {}
+
+    public List<CodedContent> codedContents(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT parent_index, part_ref, part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index BETWEEN ? AND ? AND out_leaf = 0",
+                        ref,
+                        items.first(),
+                        items.last())
+                .list(session, row -> new CodedContent(row.getInt(1), row.getString(2), row.getInt(3), row.getInt(4)));
+    }
+
+    public List<CountedContent> countedContents(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED), l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
+                                + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
+                        ref + "/%",
+                        items.first(),
+                        items.last())
+                .list(session, row -> new CountedContent(row.getInt(1), row.getString(2), row.getString(3)));
+    }
+
+    /** Those that overlap these parts. */
+    public List<Fitting> fittings(String ref, Run.Span parts) {
+        return Sql.of(
+                        "SELECT part_first, part_last, in_author FROM rm_part WHERE part_ref = ? AND out_leaf = 0 AND part_first <= ? AND part_last >= ?",
+                        ref,
+                        parts.last(),
+                        parts.first())
+                .list(session, row -> new Fitting(row.getInt(1), row.getInt(2), row.getString(3)));
+    }
+
+    /** The same query as {@link #hasContents}, for a cache. */
+    public static final QueryCache.Query<Boolean> HAS_CONTENTS = new QueryCache.Query<>("rm_part", "rm_stock");
+
+    /** Whether anything was built into an item of this batch. */
+    public boolean hasContents(String ref) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM rm_part WHERE parent_ref = ?) OR EXISTS (SELECT 1 FROM rm_stock WHERE holder LIKE ?)",
+                                ref,
+                                ref + "/%")
+                        .number(session)
+                == 1;
     }
 
     /** Largest number of neighbouring items in one query for counted pieces. */

@@ -1,0 +1,94 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Nobody sells or builds in an item that contains a part which its brand has held or recalled. */
+@ApplicationScoped
+class BlockedContentsRule implements MovementRule {
+    private final Databases databases;
+    private final ReadModel model;
+    private final QueryCache cache;
+
+    @Inject
+    BlockedContentsRule(Databases databases, ReadModel model, QueryCache cache) {
+        this.databases = databases;
+        this.model = model;
+        this.cache = cache;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.SELL;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        return movement.shares().stream()
+                .flatMap(share -> share.items().stream()
+                        .flatMap(items -> blocked(share.party().tenant(), items)
+                                .mapToObj(index -> BlockedGoods.of(
+                                                BlockReason.BLOCKED_PARTS,
+                                                NamedGoods.items(items.batch(), index, index),
+                                                "")
+                                        .refusal())))
+                .toList();
+    }
+
+    /** For the comparison at a bench, which comes before any movement. Only a part's holder learns what is wrong in it. */
+    List<Refusal> refusals(List<AssemblySnapshot.Piece> parts) {
+        return parts.stream()
+                .filter(AssemblySnapshot.Piece::held)
+                .filter(part -> blocked(part.brand(), new BatchItems(part.ref(), Ranges.of(part.index(), part.index())))
+                        .findAny()
+                        .isPresent())
+                .map(part -> new Refusal(part.code(), "assembly.blocked-inside"))
+                .toList();
+    }
+
+    /** The brand's database has every assembly of its goods, and its holds. */
+    private IntStream blocked(OrganisationId brand, BatchItems items) {
+        String ref = items.batch();
+        if (!databases.read(
+                brand,
+                session -> cache.get(
+                        session,
+                        Genealogy.HAS_CONTENTS,
+                        List.of(ref),
+                        () -> new Genealogy(session).hasContents(ref)))) {
+            return IntStream.empty();
+        }
+        List<Ranges.Range> ranges = items.ranges().ranges();
+        BitSet blocked = databases.of(
+                brand,
+                session -> new BlockedContents(session, model)
+                        .among(
+                                ref,
+                                new Run.Span(
+                                        ranges.getFirst().first(),
+                                        ranges.getLast().last())));
+        return ranges.stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .filter(blocked::get);
+    }
+}

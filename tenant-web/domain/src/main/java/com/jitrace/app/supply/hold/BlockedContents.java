@@ -1,0 +1,102 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.Genealogy.CodedContent;
+import com.jitrace.app.sync.readmodel.Genealogy.CountedContent;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Finds the items that contain held or recalled parts, at any level, in a session on their brand's database. A bit is an item's index in its batch. */
+public final class BlockedContents {
+    private static final int LEVELS_MAX = 10;
+
+    /** The items with a held part, and those with a recalled one. */
+    public record Found(BitSet held, BitSet recalled) {
+        public boolean has(int index) {
+            return held.get(index) || recalled.get(index);
+        }
+
+        private void add(int index, boolean isHeld, boolean isRecalled) {
+            held.set(index, held.get(index) || isHeld);
+            recalled.set(index, recalled.get(index) || isRecalled);
+        }
+    }
+
+    private final Session session;
+    private final ReadModel model;
+    private final BlockedParts blocked;
+
+    public BlockedContents(Session session, ReadModel model, BlockedParts blocked) {
+        this.session = session;
+        this.model = model;
+        this.blocked = blocked;
+    }
+
+    public BlockedContents(Session session, ReadModel model) {
+        this(session, model, new BlockedParts(session, model));
+    }
+
+    public Found inside(String ref, Run.Span items) {
+        return inside(ref, items, LEVELS_MAX);
+    }
+
+    /** Those that must stay where they are. Recalled items are left out: they cannot be sold anyway, and must be able to travel back. */
+    public BitSet among(String ref, Run.Span items) {
+        Found inside = inside(ref, items);
+        BitSet found = inside.held();
+        found.or(inside.recalled());
+        if (!found.isEmpty()) {
+            found.andNot(own(ref, items).recalled());
+        }
+        return found;
+    }
+
+    private Found inside(String ref, Run.Span items, int levels) {
+        Found found = new Found(new BitSet(), new BitSet());
+        Genealogy genealogy = new Genealogy(session);
+        if (levels == 0 || !genealogy.hasContents(ref)) {
+            return found;
+        }
+        for (CountedContent some : genealogy.countedContents(ref, items)) {
+            found.add(some.item(), blocked.isHeld(some.lot()), blocked.isRecalled(some.product(), some.lot()));
+        }
+        genealogy.codedContents(ref, items).stream()
+                .collect(Collectors.groupingBy(CodedContent::ref))
+                .forEach((partRef, parts) -> {
+                    for (Found bad : List.of(own(partRef, hull(parts)), inside(partRef, hull(parts), levels - 1))) {
+                        parts.forEach(some -> found.add(some.item(), any(bad.held(), some), any(bad.recalled(), some)));
+                    }
+                });
+        return found;
+    }
+
+    /** The items that are held or recalled themselves. */
+    private Found own(String ref, Run.Span span) {
+        Found found = new Found(new BitSet(), new BitSet());
+        String product =
+                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+        if (blocked.mayConcern(product, ref)) {
+            for (Run run : Run.within(model.runs(session, ref, span.first(), span.last()), span.first(), span.last())) {
+                blocked.held(ref, run).stream().forEach(bit -> found.held().set(run.first() + bit));
+                blocked.recalled(product, ref, run).stream()
+                        .forEach(bit -> found.recalled().set(run.first() + bit));
+            }
+        }
+        return found;
+    }
+
+    private static boolean any(BitSet bits, CodedContent parts) {
+        return !bits.get(parts.first(), parts.last() + 1).isEmpty();
+    }
+
+    private static Run.Span hull(List<CodedContent> parts) {
+        return new Run.Span(
+                parts.stream().mapToInt(CodedContent::first).min().orElseThrow(),
+                parts.stream().mapToInt(CodedContent::last).max().orElseThrow());
+    }
+}
