@@ -62,6 +62,7 @@ class EveryPageIT {
                     "to-passport",
                     "to-leaving",
                     "quality-notice",
+                    "to-partner",
                     "to-revoke",
                     "to-withdraw",
                     "to-zone",

@@ -33,8 +33,8 @@ record FirstDayWalk(PublicSite site, Browser browser) {
                 winery.packs();
                 String merchant = winery.invitesADistributor();
                 join(merchant, "hanna@merchant");
-                operators.admitPartner("Handel am Fleet");
-                winery.authorises();
+
+                winery.seesTheDistributorAuthorised();
                 winery.ships();
                 try (Merchant hanna = new Merchant(site, browser, winery)) {
                     hanna.receivesWithOneDamagedAndThreeMissing();
@@ -53,7 +53,7 @@ record FirstDayWalk(PublicSite site, Browser browser) {
     }
 
     /** Opens an account with the link of an invitation and signs in with it. */
-    private void join(String link, String signInName) {
+    void join(String link, String signInName) {
         try (Desk newcomer =
                 Desk.stranger(site, browser, link.substring(site.url().length()))) {
             assertThat(newcomer.page().getByTestId("login")).hasText(signInName);

@@ -34,7 +34,7 @@ final class FormRefusalsWalk {
                 .click("recall")
                 .isRefused("Type " + goods.batch() + " to confirm.");
         office.brandAt("partners").click("authorise").isRefused("Choose a partner");
-        office.brandAt("tiers")
+        office.brandAt("partners")
                 .fill("name", "Southwest")
                 .fill("login", "southwest@" + site.gtin(1) + ".example")
                 .fill("places", "Sichuan, Atlantis")

@@ -4,11 +4,12 @@ import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators open an installation and look after their customers, and people look after their accounts. Only the first day has a server of its own. */
+/** Operators open an installation and look after their customers, and people look after their accounts. Only the empty installations have servers of their own. */
 class OperatorJourneyIT {
     @RegisterExtension
     static final FreshBrand site = FreshBrand.withItems();
@@ -22,6 +23,16 @@ class OperatorJourneyIT {
             visitors.twoVisitorsHaveSeparateLimits();
             visitors.aVisitorCannotInventAnAddress();
             visitors.aForgedHeaderFromAnUntrustedPeerChangesNothing();
+        }
+    }
+
+    @Test
+    @Tag("deep-app")
+    void eachKindOfPartnerDoesItsDaysWorkInAnEmptyInstallation() throws IOException {
+        try (PublicSite empty = PublicSite.open("presets");
+                Browser browser = empty.browser(site.playwright());
+                PresetsWalk walk = new PresetsWalk(empty, browser)) {
+            walk.walk();
         }
     }
 

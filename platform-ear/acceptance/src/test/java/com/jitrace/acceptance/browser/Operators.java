@@ -36,12 +36,6 @@ record Operators(Desk one, Desk two) {
                 .containsText(new String[] {"battery-pack.jar", "wine-pack.jar"});
     }
 
-    void admitPartner(String partner) {
-        one.follow(partner);
-        one.click("admit-wanted").isTold("It is proposed.");
-        signAll(two);
-    }
-
     /** Signs everything that waits for this operator, in the order of the home page. */
     private static void signAll(Desk operator) {
         Locator waiting =

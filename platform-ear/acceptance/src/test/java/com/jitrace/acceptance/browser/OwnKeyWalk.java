@@ -49,7 +49,7 @@ final class OwnKeyWalk {
     void makeKeyAndSign() {
         try (Desk desk = signIn("brand-admin");
                 Desk laptop = signIn("brand-admin")) {
-            askForAKnownPartner(desk);
+            brand.admitPartner(office.secondPartner());
             signOnAnotherComputer(laptop, makeKey(desk));
             assertThat(office.go(desk, "home").page().locator("main")).containsText("The brand declined to sign this.");
         }
@@ -69,17 +69,6 @@ final class OwnKeyWalk {
 
     private Desk signIn(String role) {
         return Desk.signIn(site, brand.team().user(role), Team.PASSWORD);
-    }
-
-    private void askForAKnownPartner(Desk desk) {
-        Team partner = office.secondPartner();
-        try (Desk shop = Desk.signIn(site, partner.user("distributor"), Team.PASSWORD)) {
-            String reference =
-                    office.go(shop, "team").page().getByTestId("reference").innerText();
-            office.go(desk, "partners").fill("partner-reference", reference).click("invite-known");
-        }
-        assertThat(desk.page().getByTestId("request")).hasText(partner.name() + ": waits for an operator");
-        brand.admitPartner(partner);
     }
 
     private String makeKey(Desk desk) {

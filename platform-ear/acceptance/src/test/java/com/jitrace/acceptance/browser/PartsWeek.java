@@ -122,10 +122,11 @@ final class PartsWeek {
 
     private void invite() {
         go(admin, "partners")
-                .fill("partner-name", supplierName)
-                .choose("partner-trade", "SUPPLIER")
-                .fill("partner-login", login)
-                .click("invite-new");
+                .fill("name", supplierName)
+                .choose("kind", "SUPPLIER")
+                .fill("login", login)
+                .fill("places", "*")
+                .click("admit");
         try (Desk sara = Desk.stranger(
                 site,
                 admin.page()
@@ -135,37 +136,8 @@ final class PartsWeek {
             assertThat(sara.page().getByTestId("invited-by")).containsText(", " + site.brandName());
             sara.fill("password", PASSWORD).click("join");
         }
-        admit();
-        go(admin, "partners");
-        assertThat(admin.page().locator("#dialog-allow input:checked")).hasCount(0);
-        admin.chooseLabel("partner", supplierName)
-                .tick("commission")
-                .tick("pack")
-                .tick("ship")
-                .tick("receive")
-                .tick(SEAL)
-                .click("authorise")
-                .isTold("on its way");
-        maker.settle();
-    }
 
-    private void admit() {
-        OrganisationClient operator = new OrganisationClient(site, site.apiKey("operator"));
-        String partner = Makers.row(operator.get("/api/v1/organisations"), "name", supplierName)
-                .get("id")
-                .getAsString();
-        String proposal = operator.post(
-                        "/api/v1/organisations/" + site.brand().team().id() + "/partners",
-                        "{\"partner\":\"" + partner + "\"}")
-                .get("proposal")
-                .getAsString();
-        new OrganisationClient(site, site.apiKey("operator-2"))
-                .post("/api/v1/proposals/" + proposal + "/approvals", "{}");
-        operator.settle();
-        assertThat(Deadline.await(
-                        Duration.ofMinutes(1),
-                        () -> maker.get("/api/v1/partners").toString().contains(supplierName)))
-                .isTrue();
+        maker.settle();
     }
 
     private void order() {

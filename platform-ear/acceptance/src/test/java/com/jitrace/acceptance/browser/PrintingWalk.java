@@ -35,7 +35,7 @@ final class PrintingWalk {
 
     void walk() throws IOException {
         String batch = orderCodes();
-        admitsThePrinter(office.brandAt("tiers"));
+        admitsThePrinter(office.brandAt("partners"));
         designs(office.brandAt("designs"));
         ordersThePrint(batch);
         List<String> codes = thePrinterDownloadsAndReports();

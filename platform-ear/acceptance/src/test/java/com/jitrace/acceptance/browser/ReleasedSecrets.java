@@ -72,9 +72,12 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
 
     void thePartnerOfATierSignsIn(ReleasedAccounts accounts) throws IOException, GeneralSecurityException {
         JsonObject partner = owners.getAsJsonObject("tierPartner");
-        JsonObject stock = accounts.signIn(text(partner, "user"), text(partner, "password"))
-                .json("/api/v1/stock")
-                .getAsJsonObject();
+        var session = accounts.signIn(text(partner, "user"), text(partner, "password"));
+        assertThat(session.json("/api/v1/partnerships").toString())
+                .as("without accepting anything")
+                .contains("ACTIVE")
+                .doesNotContain("OFFERED");
+        JsonObject stock = session.json("/api/v1/stock").getAsJsonObject();
         assertThat(stock.getAsJsonArray("incoming")).as("the pallet on its way").isNotEmpty();
     }
 }

@@ -52,13 +52,14 @@ final class TradeWalk {
         brand.click("show-partners").isTold("Saved.");
         assertThat(page.getByTestId("sight").first()).hasText(site.partnerName() + " → " + name);
         brand.chooseLabel("partner", name)
-                .fill("days", "30")
+                .fill("allow-days", "30")
                 .tick("sell")
                 .tick("Germany")
                 .click("authorise")
                 .isTold("on its way to the chain");
         office.program.settle();
-        office.brandAt("partners").click(page.getByLabel("Revoke: " + name));
+        page.reload();
+        brand.click(page.getByLabel("Revoke: " + name));
         brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
         brand.fill("typed", name).click("revoke").isTold("The revocation is on its way");
     }
@@ -103,7 +104,7 @@ final class TradeWalk {
     }
 
     private void endThePartnership(String name) {
-        Desk brand = office.brandAt("tiers");
+        Desk brand = office.brandAt("partners");
         brand.click(brand.page().getByLabel("End the partnership: " + name));
         assertThat(brand.page().getByTestId("stock-left")).containsText("still there");
         brand.shown("console-tiers-end").fill("typed", name).click("end").isTold("to be received");

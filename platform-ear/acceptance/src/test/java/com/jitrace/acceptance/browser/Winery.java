@@ -108,23 +108,15 @@ final class Winery implements AutoCloseable {
 
     String invitesADistributor() {
         mei.open("partners")
-                .fill("partner-name", "Handel am Fleet")
-                .fill("partner-login", "hanna@merchant")
-                .click("invite-new");
+                .fill("name", "Handel am Fleet")
+                .fill("login", "hanna@merchant")
+                .fill("places", "Germany")
+                .click("admit");
         return mei.page().getByTestId("link").innerText();
     }
 
-    void authorises() {
-        DeskSteps.until(mei.open("partners"), "[data-testid=partner]", "");
-        mei.chooseLabel("partner", "Handel am Fleet")
-                .tick("receive")
-                .tick("ship")
-                .tick("sell")
-                .tick("return")
-                .tick("Germany")
-                .click("authorise");
-        mei.isTold("on its way to the chain");
-        DeskSteps.until(mei.open("partners"), "[data-testid=auth-state]", "");
+    void seesTheDistributorAuthorised() {
+        DeskSteps.until(mei.open("partners"), "#tiers tr", "Germany");
     }
 
     /** Ships by item numbers; the cases and their pallet stay packed. */

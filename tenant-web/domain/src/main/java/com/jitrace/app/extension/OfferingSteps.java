@@ -2,8 +2,8 @@ package com.jitrace.app.extension;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.document.StepDocument;
@@ -31,20 +31,20 @@ public class OfferingSteps {
     public record StoredStep(Optional<Translated> label, List<LabelledValue> values) {}
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
+    private final Partnerships partnerships;
     private final EnabledPacks packs;
     private final PackLabels labels;
 
     @Inject
-    OfferingSteps(UnitOfWork unitOfWork, Organisations organisations, EnabledPacks packs, PackLabels labels) {
+    OfferingSteps(UnitOfWork unitOfWork, Partnerships partnerships, EnabledPacks packs, PackLabels labels) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
+        this.partnerships = partnerships;
         this.packs = packs;
         this.labels = labels;
     }
 
     public List<OfferedStep> all() {
-        List<PackDescription> enabled = organisations.parties(unitOfWork.user().organisation()).stream()
+        List<PackDescription> enabled = partnerships.lasting(unitOfWork.user().organisation()).stream()
                 .flatMap(party -> packs.of(party.tenant()).enabled().stream())
                 .map(EnabledPack::pack)
                 .distinct()

@@ -4,6 +4,7 @@ import com.jitrace.app.text.Language;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -85,5 +86,26 @@ public final class Areas {
     /** The region under which the cities of this one are listed, like Catalonia for the province of Barcelona; else the area itself. */
     public static String mainRegion(String area) {
         return withParents(area).stream().filter(Cities::existIn).findFirst().orElse(area);
+    }
+
+    /** These areas and the parts of their regions, sorted. Validators compare codes as texts, so only a listed part can be passed on. */
+    public static List<String> withParts(Collection<String> areas) {
+        return Stream.concat(
+                        areas.stream(),
+                        areas.stream()
+                                .filter(Regions::known)
+                                .flatMap(area -> Regions.codesOf(country(area))
+                                        .filter(part -> withParents(part).contains(area))))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The reverse of {@link #withParts}. */
+    public static List<String> withoutParts(List<String> areas) {
+        Set<String> all = Set.copyOf(areas);
+        return areas.stream()
+                .filter(area -> !all.contains(Regions.parent(area)))
+                .toList();
     }
 }

@@ -93,9 +93,14 @@ public class Admission {
 
     /** Proposes to admit a brand and to grant its first licence. The platform has no data of the brand until k operators have signed. */
     public Proposals.Stands proposeBrand(Newcomer brand, First first, Grant grant) {
+        return proposeBrand(brand, first, grant, Optional.empty());
+    }
+
+    /** @param partner the organisation that becomes the brand, with its people and partnerships */
+    Proposals.Stands proposeBrand(Newcomer brand, First first, Grant grant, Optional<OrganisationId> partner) {
         foundOperator(unitOfWork.user().organisationName());
         proposals.abandonedBrands().forEach(organisations::discardPrepared);
-        OrganisationId id = organisations.prepare();
+        OrganisationId id = partner.orElseGet(organisations::prepare);
         String party = unitOfWork.newId();
         PartyKey key = partyKey(id, id, party);
         List<String> prefixes = brand.prefixes().isBlank()
@@ -136,7 +141,7 @@ public class Admission {
     /** Proposes to admit a partner of a brand, with a party id of its own for that brand; empty if it is admitted already. */
     public Optional<Proposals.Stands> admitPartner(OrganisationId brand, OrganisationId partner) {
         Organisation tenant = known(brand, Organisation.Kind.BRAND);
-        Organisation organisation = known(partner, Organisation.Kind.PARTNER);
+        Organisation organisation = known(partner, Organisation.Kind.PARTNER, Organisation.Kind.BRAND);
         if (organisations.findParty(partner, brand).isPresent()) {
             return Optional.empty();
         }
@@ -164,11 +169,11 @@ public class Admission {
                         .with("name", organisation.name())));
     }
 
-    private Organisation known(OrganisationId id, Organisation.Kind kind) {
+    private Organisation known(OrganisationId id, Organisation.Kind... kinds) {
         return organisations
                 .find(id)
-                .filter(organisation -> organisation.kind() == kind)
-                .orElseThrow(() -> new IllegalArgumentException("there is no such " + kind));
+                .filter(organisation -> List.of(kinds).contains(organisation.kind()))
+                .orElseThrow(() -> new IllegalArgumentException("there is no such " + kinds[0]));
     }
 
     private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, String party) {

@@ -1,10 +1,12 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A brand's application for admission. It is only a row of the control database until the operators have signed a proposal. */
@@ -41,6 +43,7 @@ public class Application {
     private @Nullable String keyHash;
     private @Nullable String proposalId;
     private String network = "";
+    private String partnerId = "";
 
     @SuppressWarnings("UnusedVariable") // read by SQL
     private long termFrom;
@@ -68,6 +71,16 @@ public class Application {
     Application followedBy(String hashOfKey) {
         keyHash = hashOfKey;
         return this;
+    }
+
+    Application by(Optional<OrganisationId> partner) {
+        partnerId = partner.map(OrganisationId::value).orElse("");
+        return this;
+    }
+
+    /** The partner that applies to become a brand; empty for a new organisation. */
+    public Optional<OrganisationId> partner() {
+        return Optional.of(partnerId).filter(id -> !id.isEmpty()).map(OrganisationId::new);
     }
 
     Application from(String net) {

@@ -1,5 +1,11 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.session.Caller;
@@ -16,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -56,6 +63,9 @@ public class Applying {
     private final MailingApplicants mailing;
     private final Clock clock;
     private final RandomGenerator chance;
+    private final Team team;
+    private final Accounts accounts;
+    private final CurrentUser user;
 
     @Inject
     Applying(
@@ -63,7 +73,13 @@ public class Applying {
             Organisations organisations,
             MailingApplicants mailing,
             Clock clock,
-            RandomGenerator chance) {
+            RandomGenerator chance,
+            Team team,
+            Accounts accounts,
+            CurrentUser user) {
+        this.user = user;
+        this.accounts = accounts;
+        this.team = team;
         this.databases = databases;
         this.organisations = organisations;
         this.mailing = mailing;
@@ -77,6 +93,47 @@ public class Applying {
      * @param to where the applicant wants mail about it
      */
     public Outcome apply(BrandRequest wish, Optional<Recipient> to) {
+        return apply(wish, to, Optional.empty());
+    }
+
+    /** Whether the administrator of a partner is signed in. */
+    public boolean isByPartner() {
+        return user.who()
+                        .filter(who -> who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER))
+                        .isPresent()
+                && team.appoints()
+                && team.mayLead();
+    }
+
+    /** The signed-in administrator's partner organisation applies; the form's contact and sign-in name are not used. */
+    @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
+    public Outcome applyAsPartner(BrandRequest wish, Optional<Recipient> to) {
+        SignedIn admin = team.leader();
+        return canBecomeBrand(admin.organisation())
+                ? apply(
+                        new BrandRequest(
+                                wish.legalName(),
+                                wish.displayName(),
+                                wish.domain(),
+                                wish.prefixes(),
+                                admin.displayName(),
+                                accounts.login(admin.accountId()).toLowerCase(Locale.ROOT),
+                                wish.codes()),
+                        to,
+                        Optional.of(admin.organisation()))
+                : new NotApplied(List.of("apply.brand-already"));
+    }
+
+    /** False for a brand, and while the operators sign for it. */
+    boolean canBecomeBrand(OrganisationId partner) {
+        return organisations.findParty(partner, partner).isEmpty()
+                && databases.control(Sql.of(
+                                "SELECT COUNT(*) FROM application WHERE state = 'PROPOSED' AND partner_id = ?",
+                                partner.value())::number)
+                        == 0;
+    }
+
+    private Outcome apply(BrandRequest wish, Optional<Recipient> to, Optional<OrganisationId> partner) {
         List<String> faults = new ArrayList<>(wish.faults());
         if (faults.isEmpty()) {
             faults.addAll(collisions(wish));
@@ -104,6 +161,7 @@ public class Applying {
             String id = OrganisationId.random(chance).value();
             Application application = new Application(id, reference.toString(), token, wish, clock.millis())
                     .from(Caller.current().net())
+                    .by(partner)
                     .followedBy(Secrets.sha256(key));
             session.persist(application);
             to.ifPresent(recipient -> mailing.received(session, application, key, recipient));
@@ -130,12 +188,10 @@ public class Applying {
         return most.isPresent();
     }
 
-    /** Keys of texts about conflicts. Partners and applicants are not public, so only the operators hear of a conflict with them. */
+    /** Keys of texts about conflicts. Applicants are not public, so only the operators hear of a conflict with them. */
     private List<String> collisions(BrandRequest wish) {
         List<String> faults = new ArrayList<>();
-        if (organisations.all().stream()
-                .anyMatch(known -> known.kind() != Organisation.Kind.PARTNER
-                        && ConfusableNames.confusable(known.name(), wish.displayName()))) {
+        if (isOfABrand(wish.displayName())) {
             faults.add("apply.name-taken");
         }
         if (overlapsABrand(wish.prefixes())) {
@@ -146,11 +202,25 @@ public class Applying {
 
     /** Whether an organisation, or an applicant whom an operator has proposed, has a name that can be confused with this one. */
     boolean isTaken(String name) {
-        return organisations.lookalike(name).isPresent()
-                || databases
-                        .control(Sql.of("SELECT display_name FROM application WHERE state = 'PROPOSED'")::texts)
-                        .stream()
-                        .anyMatch(known -> ConfusableNames.confusable(known, name));
+        return organisations.lookalike(name).isPresent() || isProposed(name);
+    }
+
+    /** The same without partners, because any brand or distributor can give one any name. */
+    boolean isTakenForBrands(String name) {
+        return isOfABrand(name) || isProposed(name);
+    }
+
+    private boolean isOfABrand(String name) {
+        return organisations.all().stream()
+                .anyMatch(known ->
+                        known.kind() != Organisation.Kind.PARTNER && ConfusableNames.confusable(known.name(), name));
+    }
+
+    private boolean isProposed(String name) {
+        return databases
+                .control(Sql.of("SELECT display_name FROM application WHERE state = 'PROPOSED'")::texts)
+                .stream()
+                .anyMatch(known -> ConfusableNames.confusable(known, name));
     }
 
     /** Whether an admitted brand has GTINs in common with these prefixes. */

@@ -1,11 +1,14 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -18,6 +21,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lets a brand authorise partners within a scope, and revoke authorisations. */
 @ApplicationScoped
@@ -38,16 +43,26 @@ public class Authorising {
     private final Organisations organisations;
     private final Outbox outbox;
     private final ReadModel model;
+    private final Partnerships partnerships;
+    private final ChainRules rules;
 
     @Inject
-    Authorising(UnitOfWork unitOfWork, Organisations organisations, Outbox outbox, ReadModel model) {
+    Authorising(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Outbox outbox,
+            ReadModel model,
+            Partnerships partnerships,
+            ChainRules rules) {
+        this.rules = rules;
+        this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.outbox = outbox;
         this.model = model;
     }
 
-    /** Authorises a partner; returns the id of the row in the brand's outbox. */
+    /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
     public long authorise(String partnerParty, Scope scope) {
         SignedIn admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
@@ -55,11 +70,14 @@ public class Authorising {
                 unitOfWork.newId(),
                 partnerParty,
                 scope.products().stream().sorted().toList(),
-                scope.regions().stream().sorted().toList(),
+                scope.acts().contains(Act.AUTHORISE)
+                        ? Areas.withParts(scope.regions())
+                        : scope.regions().stream().sorted().toList(),
                 scope.acts().stream().sorted(Comparator.comparing(Act::written)).toList(),
                 scope.from(),
                 scope.until(),
                 Optional.empty());
+        partnerships.offerAgain(brand, partnerParty);
         String party = organisations.brandParty(brand);
         return unitOfWork.inDatabaseOf(
                 brand, session -> outbox.add(session, brand, party, "authorise", admin, List.of(statement)));
@@ -70,14 +88,34 @@ public class Authorising {
         SignedIn admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         String party = organisations.brandParty(brand);
+        boolean powers = rules.haveBrandPowers();
         return unitOfWork.inDatabaseOf(
                 brand,
-                session -> outbox.add(session, brand, party, "revoke", admin, List.of(new Revoke(authorisation))));
+                session -> revocations(powers ? model.authorisations(session) : List.of(), authorisation).stream()
+                        .map(revocation -> outbox.add(session, brand, party, "revoke", admin, List.of(revocation)))
+                        .toList()
+                        .getLast());
+    }
+
+    /** Ends with that of this authorisation. A revocation reaches only one tier further down, so those between it and a third tier go first. */
+    public static List<Revoke> revocations(List<CertifiedAuthorisation> all, String id) {
+        Set<String> passedOn = all.stream()
+                .filter(auth -> !auth.revoked())
+                .map(CertifiedAuthorisation::parent)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        all.stream()
+                                .filter(auth -> auth.parent().equals(id))
+                                .map(CertifiedAuthorisation::id)
+                                .filter(passedOn::contains),
+                        Stream.of(id))
+                .map(Revoke::new)
+                .toList();
     }
 
     /** The authorisations of this brand on the chain. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<CertifiedAuthorisation> all() {
-        return unitOfWork.inOwnDatabase(model::authorisations);
+        return unitOfWork.inOwnDatabase(model::authorisationsForOwnGoods);
     }
 }

@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Lets a brand propose partners: a new organisation, which gets a link, or an existing one by its reference. The operators then admit the partner's
@@ -46,6 +47,13 @@ public class InvitingPartners {
         DISTRIBUTOR,
         SUPPLIER,
         BOTH;
+
+        public static Trade of(Set<Role> roles) {
+            return Stream.of(values())
+                    .filter(trade -> trade.roles().equals(roles))
+                    .findFirst()
+                    .orElseThrow();
+        }
 
         private Set<Role> roles() {
             return switch (this) {

@@ -71,8 +71,12 @@ public class JudgingApplications {
                         application.prefixes(),
                         application.provedBy(),
                         application.provedAt()),
-                new Admission.First(application.login(), application.contact(), application.id()),
-                grant);
+                new Admission.First(
+                        application.partner().isPresent() ? "" : application.login(),
+                        application.contact(),
+                        application.id()),
+                grant,
+                application.partner());
     }
 
     private Optional<String> fault(Application application, boolean licenceSeen) {
@@ -85,7 +89,10 @@ public class JudgingApplications {
         if (!licenceSeen) {
             return Optional.of("applications.licence-unseen");
         }
-        if (applying.isTaken(application.displayName())) {
+        if (!application.partner().map(applying::canBecomeBrand).orElse(true)) {
+            return Optional.of("apply.brand-already");
+        }
+        if (applying.isTakenForBrands(application.displayName())) {
             return Optional.of("applications.name-taken");
         }
         return applying.overlapsABrand(application.prefixes()) ? Optional.of("apply.prefixes-taken") : Optional.empty();

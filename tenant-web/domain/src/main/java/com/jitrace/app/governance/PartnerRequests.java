@@ -85,12 +85,13 @@ public class PartnerRequests {
                 .flatMap(found -> invitations.renewFirst(found.organisation(), unitOfWork.user()));
     }
 
-    /** The partner organisation that gave this reference away. */
+    /** The other organisation that gave this reference away. */
     public Optional<Organisation> byReference(String reference) {
         return reference.matches("[0-9a-f]{32}")
                 ? organisations
                         .find(new OrganisationId(reference))
-                        .filter(found -> found.kind() == Organisation.Kind.PARTNER)
+                        .filter(found -> found.kind() != Organisation.Kind.OPERATOR
+                                && !found.id().equals(unitOfWork.user().organisation()))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
@@ -24,6 +25,7 @@ class ProposalExecution {
     private final Invitations invitations;
     private final Clock clock;
     private final Applications applications;
+    private final Accounts accounts;
 
     @Inject
     ProposalExecution(
@@ -31,7 +33,9 @@ class ProposalExecution {
             Partners partners,
             Invitations invitations,
             Clock clock,
-            Applications applications) {
+            Applications applications,
+            Accounts accounts) {
+        this.accounts = accounts;
         this.organisations = organisations;
         this.partners = partners;
         this.invitations = invitations;
@@ -52,6 +56,7 @@ class ProposalExecution {
                             content.text("provedBy"),
                             content.whole("provedAt")),
                     content.text("party"));
+            accounts.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
         } else if (proposal.kind() == Proposal.Kind.PARTNER) {
             OrganisationId brand = new OrganisationId(content.text("brand"));
             OrganisationId partner = new OrganisationId(content.text("partner"));

@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
@@ -28,6 +29,8 @@ final class EndedLinks {
     }
 
     static void inOwnDatabase(Session session, long now) {
+        PartnerRows partners = new PartnerRows(session);
+        partners.setReadsCodes(partners.codeReaders(), false);
         List.of(
                         Sql.of("UPDATE code_link SET used_at = ? WHERE used_at = 0", now),
                         Sql.of("DELETE FROM workshop"),

@@ -2,15 +2,24 @@ package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.governance.tier.WorkingForBrands;
+import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.entry.CanonicalJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -36,20 +45,57 @@ class ApplyingTest {
         assertThat(APPLICATION.the(PartnerRequests.class).againstName(BRAND.id(), "Wanted Trader"))
                 .isEmpty();
 
-        change("UPDATE application SET proved_at = 1 WHERE display_name = ?", partner);
+        admit(partner);
+        assertThat(APPLICATION.the(Organisations.class).named(partner))
+                .map(Organisation::kind)
+                .contains(Organisation.Kind.BRAND);
+    }
+
+    @Test
+    void aPartnerBecomesABrandWithItsPeopleAndPartnerships() {
+        TestOrganisation partner = TestOrganisation.partner(APPLICATION, "Growing Trader", BRAND);
+        String party = partner.party(BRAND);
+        BrandRequest wish = new BrandRequest("Grown Ltd", "Grown", "applying.example", "4711082", "", "", 10);
+        Supplier<Applying.Outcome> apply = () -> partner.as(
+                Role.DISTRIBUTOR, () -> APPLICATION.the(Applying.class).applyAsPartner(wish, Optional.empty()));
+        assertThat(apply.get()).isInstanceOf(Applying.Applied.class);
+        admit("Grown");
+
+        SignedIn admin = APPLICATION
+                .the(Accounts.class)
+                .byId(partner.person(Role.DISTRIBUTOR).accountId())
+                .orElseThrow();
+        assertThat(admin.roles()).containsExactlyInAnyOrder(Role.DISTRIBUTOR, Role.BRAND_ADMIN, Role.BRAND_USER);
+        assertThat(APPLICATION.as(admin, APPLICATION.the(WorkingForBrands.class)::all))
+                .containsExactly(new WorkingForBrands.Partnership(party, BRAND.name(), PartnershipState.ACTIVE));
+        TestOrganisation brand = TestOrganisation.named(APPLICATION, "Grown");
+        assertThat(TestCodes.of(brand.codes(brand.product("Own tea"), 10))
+                        .batch()
+                        .brand())
+                .isEqualTo(partner.id());
+        assertThat(apply.get()).isEqualTo(new Applying.NotApplied(List.of("apply.brand-already")));
+    }
+
+    private void admit(String name) {
+        change(
+                "UPDATE application SET proved_at = 1, proved_by = 'DNS', prefixes = IF(partner_id = '', '4711083', prefixes) WHERE display_name = ?",
+                name);
         JudgingApplications judging = APPLICATION.the(JudgingApplications.class);
+        Admission.Grant grant = new Admission.Grant(
+                10, APPLICATION.clock().millis() + Duration.ofDays(365).toMillis());
         assertThat(TestOrganisation.operator(APPLICATION)
                         .as(
                                 Role.OPERATOR,
                                 () -> judging.propose(
                                         judging.open().stream()
-                                                .filter(one -> one.displayName().equals(partner))
+                                                .filter(one -> one.displayName().equals(name))
                                                 .findFirst()
                                                 .orElseThrow()
                                                 .id(),
-                                        new Admission.Grant(1, Long.MAX_VALUE),
+                                        grant,
                                         true)))
-                .isEqualTo(new Proposals.NotTaken("applications.name-taken"));
+                .isInstanceOf(Proposals.Stands.class);
+        APPLICATION.settle();
     }
 
     @Test

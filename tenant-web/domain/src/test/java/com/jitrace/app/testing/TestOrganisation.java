@@ -62,8 +62,12 @@ public final class TestOrganisation {
                     new Admission.Grant(codes, now + licensedFor.toMillis()));
         });
         application.settle();
+        return named(application, unique);
+    }
+
+    public static TestOrganisation named(TestApplication application, String name) {
         return new TestOrganisation(
-                application, application.the(Organisations.class).named(unique).orElseThrow());
+                application, application.the(Organisations.class).named(name).orElseThrow());
     }
 
     /** Creates a distributor and supplier of these brands, which let it read codes in EPCIS but have not authorised it yet. */

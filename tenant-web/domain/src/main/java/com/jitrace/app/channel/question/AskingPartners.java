@@ -15,6 +15,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -37,9 +39,16 @@ public class AskingPartners {
     private final Organisations organisations;
     private final Accounts accounts;
     private final Events events;
+    private final Partnerships partnerships;
 
     @Inject
-    AskingPartners(UnitOfWork unitOfWork, Organisations organisations, Accounts accounts, Events events) {
+    AskingPartners(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Accounts accounts,
+            Events events,
+            Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.accounts = accounts;
@@ -88,6 +97,7 @@ public class AskingPartners {
         return !alert.partnerName().isEmpty()
                 && organisations
                         .partyById(alert.finding().partner())
+                        .filter(party -> partnerships.state(party) != PartnershipState.OFFERED)
                         .map(Party::organisation)
                         .filter(partner -> !organisations.hasEnded(partner)
                                 && !accounts.having(partner, CopyingQuestions.ANSWERING)

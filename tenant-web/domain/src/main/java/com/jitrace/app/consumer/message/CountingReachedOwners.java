@@ -29,10 +29,8 @@ public class CountingReachedOwners {
 
     /** Empty unless the recall is in force. */
     public Optional<RecallReach> count(long recall) {
-        return unitOfWork.inOwnDatabase(session ->
-                RecallCoverage.read(model, session, flag -> flag.leafIndex() == recall).stream()
-                        .findFirst()
-                        .map(coverage -> reach(session, coverage)));
+        return unitOfWork.inOwnDatabase(
+                session -> RecallCoverage.of(model, session, recall).map(coverage -> reach(session, coverage)));
     }
 
     private static RecallReach reach(Session session, RecallCoverage recall) {

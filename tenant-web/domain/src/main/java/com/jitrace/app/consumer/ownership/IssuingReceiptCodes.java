@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,7 +23,7 @@ public class IssuingReceiptCodes {
 
     static final Duration VALID_FOR = Duration.ofDays(14);
 
-    public record ReceiptCode(String url, Instant expires) {}
+    public record ReceiptCode(SecretText url, Instant expires) {}
 
     private final UnitOfWork unitOfWork;
     private final OwnableItems items;
@@ -89,8 +90,8 @@ public class IssuingReceiptCodes {
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
         return relay.alone(item, session -> {
             new ClaimRights(session, item).keepReceipt(secret, expires.toEpochMilli());
-            return OwnerAnswer.of(
-                    new ReceiptCode(base + "/m/#claim/" + item.verdict().code() + "/" + secret, expires));
+            return OwnerAnswer.of(new ReceiptCode(
+                    new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
         });
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -37,9 +38,16 @@ public class WritingServiceBooks {
     private final OwnableItems items;
     private final Organisations organisations;
     private final Events events;
+    private final Partnerships partnerships;
 
     @Inject
-    WritingServiceBooks(UnitOfWork unitOfWork, OwnableItems items, Organisations organisations, Events events) {
+    WritingServiceBooks(
+            UnitOfWork unitOfWork,
+            OwnableItems items,
+            Organisations organisations,
+            Events events,
+            Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.organisations = organisations;
@@ -50,9 +58,8 @@ public class WritingServiceBooks {
     public Optional<OpenBook> open(String scanned) {
         return LabelText.code(scanned)
                 .flatMap(code -> items.find(code.value()))
-                .flatMap(item -> organisations
-                        .findParty(
-                                unitOfWork.user().organisation(), item.issued().brand())
+                .flatMap(item -> partnerships
+                        .lasting(unitOfWork.user().organisation(), item.issued().brand())
                         .map(party -> new OpenBook(item, party.id())))
                 .filter(book -> book.party().equals(book.item().brandParty()) || isWorkshop(book));
     }
@@ -86,7 +93,7 @@ public class WritingServiceBooks {
     }
 
     /** Days may be one off, because the workshop's time zone is not that of the shop or of UTC. */
-    private static Optional<CareRefusal> fault(OwnableItem item, ServiceEntry entry) {
+    static Optional<CareRefusal> fault(OwnableItem item, ServiceEntry entry) {
         Optional<LocalDate> sold = item.verdict().sale().map(sale -> LocalDate.parse(sale.day()));
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(item.now()), ZoneOffset.UTC);
         if (item.isStolen()) {
@@ -115,8 +122,14 @@ public class WritingServiceBooks {
         } else if (same.size() >= ENTRIES_MAX) {
             return Optional.of(CareRefusal.BOOK_FULL);
         }
+        insert(session, item, entry, 0);
+        return Optional.empty();
+    }
+
+    /** @param submission that records a replaced part, or 0 */
+    void insert(Session session, OwnableItem item, ServiceEntry entry, long submission) {
         Sql.of(
-                        "INSERT INTO service_entry (id, item, kind, epoch_day, words, party_id, workshop_name, written_at) VALUES (?)",
+                        "INSERT INTO service_entry (id, item, kind, epoch_day, words, party_id, workshop_name, written_at, submission) VALUES (?)",
                         List.of(
                                 entry.id(),
                                 item.id(),
@@ -125,10 +138,10 @@ public class WritingServiceBooks {
                                 entry.words(),
                                 entry.party(),
                                 entry.workshop(),
-                                item.now()))
+                                item.now(),
+                                submission))
                 .execute(session);
         events.publish(session, new ServiceRecorded(entry.id(), item.id(), entry.party()));
-        return Optional.empty();
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */

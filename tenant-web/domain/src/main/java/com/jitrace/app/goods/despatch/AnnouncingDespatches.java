@@ -46,7 +46,7 @@ public class AnnouncingDespatches {
                 .flatMap(organisations::partyById)
                 .flatMap(to -> organisations
                         .findParty(unitOfWork.user().organisation(), to.tenant())
-                        .filter(from -> partners.mayShip(from, toParty))
+                        .filter(from -> partners.mayShip(from, toParty) && partners.bothLast(from, toParty))
                         .map(from -> new DespatchBook.Addressed(from, to, advice)))
                 .<Outcome>map(addressed ->
                         new Announced(unitOfWork.inOwnDatabase(session -> book.announce(session, addressed))))

@@ -112,7 +112,7 @@ public class MovementImporter implements Importer {
     @Override
     public Optional<FieldFault> commonCause(List<FieldFault> faults) {
         List<String> codes = faults.stream().map(FieldFault::code).distinct().toList();
-        return Stream.of(GatedParts.ONLY_AT_GATE, "partners.not-for-shipping")
+        return Stream.of(GatedParts.ONLY_AT_GATE, "partners.not-for-shipping", "partners.may-not-receive")
                 .filter(key -> codes.equals(List.of(MovementProblem.codeOf(key))))
                 .findFirst()
                 .map(key -> FieldFault.of("", key));

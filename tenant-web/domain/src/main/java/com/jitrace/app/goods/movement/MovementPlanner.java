@@ -24,6 +24,7 @@ import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Ids;
@@ -50,10 +51,17 @@ class MovementPlanner {
     private final LaterLotPlanner laterLots;
     private final CorrectionPlanner corrections;
     private final Ids ids;
+    private final SelectionResolver resolver;
 
     @Inject
     MovementPlanner(
-            StepChecker checker, StepWriter writer, LaterLotPlanner laterLots, CorrectionPlanner corrections, Ids ids) {
+            StepChecker checker,
+            StepWriter writer,
+            LaterLotPlanner laterLots,
+            CorrectionPlanner corrections,
+            Ids ids,
+            SelectionResolver resolver) {
+        this.resolver = resolver;
         this.checker = checker;
         this.writer = writer;
         this.laterLots = laterLots;
@@ -108,7 +116,13 @@ class MovementPlanner {
     }
 
     /** The refusals of a later act would only follow from those of the first. */
-    private MovementPlan planAll(SignedIn who, List<Step> steps) {
+    private MovementPlan planAll(SignedIn who, List<Step> named) {
+        List<Step> steps = named.stream()
+                .flatMap(step -> atSiteOfItsBrand(who, step).stream())
+                .toList();
+        if (steps.size() < named.size()) {
+            return MovementPlan.refused("", "sites.of-other-brand");
+        }
         CheckedSteps checked = checker.check(who.organisation(), steps);
         List<CheckedSteps.RefusedStep> refused = checked.refused();
         return refused.isEmpty()
@@ -119,6 +133,26 @@ class MovementPlanner {
                         .flatMap(one -> one.refusals().stream())
                         .distinct()
                         .toList());
+    }
+
+    /** Empty if the step's site is one that only other brands have listed. */
+    private Optional<Step> atSiteOfItsBrand(SignedIn who, Step step) {
+        Map<OrganisationId, PlaceInput> byBrand =
+                step.where().map(PlaceInput::byBrand).orElse(Map.of());
+        if (byBrand.isEmpty()) {
+            return Optional.of(step);
+        }
+        List<Optional<PlaceInput>> places = resolver.resolve(who.organisation(), step.goods()).shares().stream()
+                .map(share -> Optional.ofNullable(byBrand.get(share.party().tenant())))
+                .distinct()
+                .toList();
+        // without known goods, the check says what is wrong
+        return places.isEmpty()
+                ? Optional.of(step)
+                : places.getFirst()
+                        .filter(place -> places.size() == 1)
+                        .map(place -> new Step(
+                                step.row(), step.action(), step.goods(), Optional.of(place), step.at(), step.values()));
     }
 
     /** Scanned labels can carry lots and days; each lot is then a step of its own. */

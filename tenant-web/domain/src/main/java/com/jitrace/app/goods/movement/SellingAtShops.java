@@ -4,6 +4,7 @@ import com.jitrace.app.goods.custody.NotingAttempts;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
@@ -27,9 +28,12 @@ public class SellingAtShops {
     private final Sites sites;
     private final MovementPlanner planner;
     private final NotingAttempts attempts;
+    private final LastPlaces places;
 
     @Inject
-    SellingAtShops(UnitOfWork unitOfWork, Sites sites, MovementPlanner planner, NotingAttempts attempts) {
+    SellingAtShops(
+            UnitOfWork unitOfWork, Sites sites, MovementPlanner planner, NotingAttempts attempts, LastPlaces places) {
+        this.places = places;
         this.unitOfWork = unitOfWork;
         this.sites = sites;
         this.planner = planner;
@@ -57,7 +61,7 @@ public class SellingAtShops {
     }
 
     private Recorded atShop(Function<PlaceInput, MovementPlan> plan) {
-        return unitOfWork.inOwnDatabase(shop().map(PlaceInput::of)
+        return unitOfWork.inOwnDatabase(shop().map(site -> places.place(site, site.id()))
                 .map(plan)
                 .orElseGet(() -> MovementPlan.refused("", "till.no-shop"))
                 .writer());

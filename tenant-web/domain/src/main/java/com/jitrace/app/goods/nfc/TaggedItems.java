@@ -8,16 +8,17 @@ import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Knows which items carry a tag, and their keys. */
 @ApplicationScoped
 public class TaggedItems {
-    private static final QueryCache.Query<List<Run.Span>> RANGES = new QueryCache.Query<>("tag_range");
+    private static final QueryCache.Query<List<FileRange>> RANGES = new QueryCache.Query<>("tag_range");
 
     private final Databases databases;
     private final CodeLookup codeLookup;
@@ -32,19 +33,32 @@ public class TaggedItems {
         this.cache = cache;
     }
 
+    /** @param changedAt when it was written or, later, withdrawn */
+    private record FileRange(int firstIndex, int lastIndex, long changedAt, boolean withdrawn) {}
+
+    /** All files have the same keys for an item, so the last change to any of them decides. */
     public boolean contains(IssuedItem item) {
-        Sql ranges =
-                Sql.of("SELECT first_index, last_index FROM tag_range WHERE ref = ? AND withdrawn_at = 0", item.ref());
+        Sql ranges = Sql.of(
+                "SELECT first_index, last_index, GREATEST(created_at, withdrawn_at) AS changed_at, withdrawn_at > 0 AS withdrawn FROM tag_range WHERE ref = ?",
+                item.ref());
         return databases
                 .read(
                         item.brand(),
                         session -> cache.get(
-                                session,
-                                RANGES,
-                                List.of(item.ref()),
-                                () -> ranges.list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))))
+                                session, RANGES, List.of(item.ref()), () -> ranges.list(session, FileRange.class)))
                 .stream()
-                .anyMatch(span -> span.first() <= item.index() && item.index() <= span.last());
+                .filter(range -> range.firstIndex() <= item.index() && item.index() <= range.lastIndex())
+                .max(Comparator.comparingLong(FileRange::changedAt).thenComparing(FileRange::withdrawn))
+                .filter(last -> !last.withdrawn())
+                .isPresent();
+    }
+
+    /** The time for a change, which is later than all others whatever the clocks of the web nodes say. */
+    static long changeTime(Session session, long now) {
+        return Math.max(
+                now,
+                Sql.of("SELECT MAX(GREATEST(created_at, withdrawn_at)) + 1 FROM tag_range")
+                        .number(session));
     }
 
     /** The item of a code, if it has a tag. */

@@ -127,7 +127,7 @@ public class TaggingItems implements Decidable {
                                     row.getInt(3)));
             within.forEach(range -> Sql.of(
                             "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ?",
-                            unitOfWork.now(),
+                            TaggedItems.changeTime(session, unitOfWork.now()),
                             range)
                     .execute(session));
             return !within.isEmpty();

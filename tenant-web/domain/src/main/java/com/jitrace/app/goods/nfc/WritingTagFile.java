@@ -81,7 +81,7 @@ class WritingTagFile implements JobHandler {
             run.passPointOfNoReturn(session);
             Sql.of(
                             "INSERT INTO tag_range (id, ref, first_index, last_index, created_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
-                            List.of(run.id(), ref, first, last, clock.millis()))
+                            List.of(run.id(), ref, first, last, TaggedItems.changeTime(session, clock.millis())))
                     .execute(session);
             return true;
         });

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -30,9 +31,11 @@ public class NumberingUnits {
     private final Databases databases;
     private final Organisations organisations;
     private final CurrentUser user;
+    private final Partnerships partnerships;
 
     @Inject
-    NumberingUnits(Databases databases, Organisations organisations, CurrentUser user) {
+    NumberingUnits(Databases databases, Organisations organisations, CurrentUser user, Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
         this.user = user;
@@ -45,7 +48,7 @@ public class NumberingUnits {
 
     /** Whether it or a brand for which it packs has one. */
     boolean isPossibleForAnyBrand() {
-        return organisations.parties(user.required().organisation()).stream()
+        return partnerships.lasting(user.required().organisation()).stream()
                 .anyMatch(party -> prefix(party.tenant()).isPresent());
     }
 
@@ -56,8 +59,8 @@ public class NumberingUnits {
 
     /** The next numbers of a brand for which this organisation packs, in one transaction; fewer when they are used up, and none without a prefix. */
     public List<Sscc> nextOf(OrganisationId brand, int count) {
-        return organisations
-                .findParty(user.required().organisation(), brand)
+        return partnerships
+                .lasting(user.required().organisation(), brand)
                 .flatMap(party -> prefix(brand))
                 .map(prefix -> databases.of(
                         brand,

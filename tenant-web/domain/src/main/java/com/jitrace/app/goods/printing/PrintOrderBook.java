@@ -3,6 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -24,9 +25,11 @@ class PrintOrderBook {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Events events;
+    private final Partnerships partnerships;
 
     @Inject
-    PrintOrderBook(UnitOfWork unitOfWork, Organisations organisations, Events events) {
+    PrintOrderBook(UnitOfWork unitOfWork, Organisations organisations, Events events, Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.events = events;
@@ -38,7 +41,7 @@ class PrintOrderBook {
 
     /** Newest first. */
     List<PrintOrder> list(Sql condition, int offset, int rowsMax) {
-        return organisations.parties(user().organisation()).stream()
+        return partnerships.lasting(user().organisation()).stream()
                 .filter(this::actsAs)
                 .flatMap(party -> listed(party, condition, (long) offset + rowsMax).stream())
                 .sorted(Comparator.comparingLong(Listed::orderedAt).reversed().thenComparing(Listed::id))

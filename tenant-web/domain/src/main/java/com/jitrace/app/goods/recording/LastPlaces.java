@@ -2,11 +2,15 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Knows where the signed-in person works or last recorded goods, so that forms can begin with it. */
@@ -26,17 +30,32 @@ public class LastPlaces {
 
     /** The place of the site at which the person works. */
     public Optional<PlaceInput> ofOwnSite() {
-        return sites.of(user.required()).map(PlaceInput::of);
+        return sites.of(user.required()).map(site -> place(site, site.id()));
     }
 
     /** The place of one of the organisation's open sites, by its id or GLN. */
     public Optional<PlaceInput> ofSite(String named) {
-        return sites.open(user.required().organisation(), named).map(PlaceInput::of);
+        return sites.open(user.required().organisation(), named).map(site -> place(site, named));
+    }
+
+    /** @param named the id or GLN by which the site was found */
+    public PlaceInput place(Site site, String named) {
+        Map<OrganisationId, PlaceInput> byBrand = new HashMap<>();
+        if (!site.editable()) {
+            sites.byBrand(user.required().organisation(), named)
+                    .forEach((brand, listed) -> byBrand.put(brand, PlaceInput.of(listed)));
+        }
+        return new PlaceInput(site.region(), site.city(), byBrand);
+    }
+
+    /** The same as {@link #ofOwnSite}, for work that does not know its goods yet. */
+    public Optional<PlaceInput> ofOwnSiteForAnyBrand() {
+        return ofOwnSite().filter(PlaceInput::countsForAnyBrand);
     }
 
     /** The place of the person's site; without one, the place that was kept. */
     public Optional<PlaceInput> last() {
-        return ofOwnSite().or(this::kept);
+        return ofOwnSiteForAnyBrand().or(this::kept);
     }
 
     private Optional<PlaceInput> kept() {

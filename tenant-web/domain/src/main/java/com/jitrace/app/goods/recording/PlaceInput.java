@@ -3,8 +3,10 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.CanonicalJson;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,14 +15,23 @@ import java.util.regex.Pattern;
  *
  * @param region ISO 3166-2, like FR-ARA; a country becomes its code on the chain, like FR-ZZZ
  * @param city name of the city, up to 80 characters, or ""; only its commitment reaches the chain
+ * @param byBrand for a site that only brands have listed: where each of them says that it is. It counts for no other goods.
  */
-public record PlaceInput(String region, String city) {
+public record PlaceInput(String region, String city, Map<OrganisationId, PlaceInput> byBrand) {
     private static final Pattern REGION = Pattern.compile("[A-Z]{2}-[A-Z0-9]{1,3}");
     private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
     private static final int CITY_CHARACTERS_MAX = 80;
 
     public PlaceInput {
         region = Areas.onChain(region);
+    }
+
+    public PlaceInput(String region, String city) {
+        this(region, city, Map.of());
+    }
+
+    public boolean countsForAnyBrand() {
+        return byBrand.isEmpty();
     }
 
     /** Reads a place; empty when the region is not in the form of ISO 3166-2 or the city is too long. */

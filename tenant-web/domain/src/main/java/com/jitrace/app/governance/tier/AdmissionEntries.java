@@ -1,8 +1,10 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.partner.WorkshopAdmitted;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
@@ -28,9 +30,11 @@ class AdmissionEntries {
     private final Keyring keyring;
     private final Commitments commitments;
     private final Outbox outbox;
+    private final Events events;
 
     @Inject
-    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox) {
+    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox, Events events) {
+        this.events = events;
         this.unitOfWork = unitOfWork;
         this.keyring = keyring;
         this.commitments = commitments;
@@ -40,17 +44,21 @@ class AdmissionEntries {
     /** @param name for the brand's directory */
     Written write(Patron patron, Organisation partner, String name, PartnerForm form) {
         SignedIn who = unitOfWork.user();
-        CanonicalJson named = CanonicalJson.EMPTY.with("name", name);
+        CanonicalJson named = CanonicalJson.EMPTY
+                .with("name", name)
+                .with("reference", partner.id().value());
         String party = unitOfWork.newId();
         PartyKey key = unitOfWork.inDatabaseOf(
                 partner.id(),
                 session -> keyring.partyKey(
                         session, partner.id(), party, patron.party().tenant()));
         return unitOfWork.inOwnDatabase(session -> {
+            if (form.isWorkshop()) {
+                events.publish(session, new WorkshopAdmitted(party));
+            }
             Admit admission = new Admit(
                     party,
-                    commitments.createCommitment(
-                            session, name.equals(partner.name()) ? named : named.with("organisation", partner.name())),
+                    commitments.createCommitment(session, named),
                     key.keyId(),
                     Base64.getEncoder().encodeToString(key.publicKey()),
                     patron.right().map(CertifiedAuthorisation::id));

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -39,11 +40,11 @@ public class EndingPartnerships {
 
     /** The partner first, then all below it; empty when it is not the caller's. A distributor ends only those that it admitted itself. */
     public List<ListingTiers.TierRow> concerned(String party) {
-        boolean brand = revocations.brandParty().isPresent();
+
         List<ListingTiers.TierRow> from = tiers.all().stream()
                 .dropWhile(row -> !row.party().equals(party))
                 .toList();
-        if (from.isEmpty() || (!brand && from.getFirst().level() > 1)) {
+        if (from.isEmpty() || (!from.getFirst().ofOwnBrand() && from.getFirst().level() > 1)) {
             return List.of();
         }
         return Stream.concat(
@@ -63,7 +64,10 @@ public class EndingPartnerships {
         SignedIn admin = team.leader();
         List<ListingTiers.TierRow> rows = concerned(party);
         Set<String> parties = rows.stream().map(ListingTiers.TierRow::party).collect(Collectors.toSet());
-        if (rows.isEmpty() || !(stockTo.isEmpty() || canReceive(stockTo, parties))) {
+        if (rows.isEmpty()
+                || !(stockTo.isEmpty()
+                        || (rows.getFirst().ofOwnBrand()
+                                && canReceive(stockTo, revocations.ownParty(party), parties)))) {
             return new Recorded.NotRecorded(
                     List.of(new Refusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
         }
@@ -72,22 +76,26 @@ public class EndingPartnerships {
         if (!(stock instanceof Recorded.Waiting moved)) {
             return stock;
         }
-        List<Long> submissions = Stream.concat(moved.outboxIds().stream(), revocations.revoke(parties).stream())
+        List<Long> submissions = Stream.concat(
+                        moved.outboxIds().stream(), revocations.end(revocations.ownParty(party), parties).stream())
                 .toList();
-        if (submissions.isEmpty()) {
+        if (submissions.isEmpty()
+                && concerned(party).getFirst().state() == rows.getFirst().state()) {
             return new Recorded.NotRecorded(List.of(new Refusal("", "tiers.nothing-to-end")));
         }
         log.record(admin, SecurityEvent.Kind.PARTNERSHIP_ENDED, rows.getFirst().name());
         return new Recorded.Waiting(submissions, moved.items());
     }
 
-    private boolean canReceive(String party, Set<String> ending) {
-        return revocations
-                .brandParty()
-                .filter(own -> own.equals(party)
-                        || (!ending.contains(party)
-                                && tiers.all().stream()
-                                        .anyMatch(row -> row.party().equals(party) && row.isAuthorised())))
-                .isPresent();
+    /** The caller's party for the brand of one of its partners. */
+    public String ownParty(String partner) {
+        return revocations.ownParty(partner).id();
+    }
+
+    private boolean canReceive(String party, Party brand, Set<String> ending) {
+        return brand.id().equals(party)
+                || (!ending.contains(party)
+                        && tiers.all().stream()
+                                .anyMatch(row -> row.party().equals(party) && row.ofOwnBrand() && row.isAuthorised()));
     }
 }

@@ -6,6 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,6 +21,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lists partners as a tree: all of them for a brand, and for a distributor those below it. */
@@ -45,7 +48,10 @@ public class ListingTiers {
             long sites,
             long items,
             boolean joined,
-            Receipts receipts) {
+            Receipts receipts,
+            PartnershipState state,
+            boolean ofOwnBrand,
+            boolean readsCodes) {
         public boolean isAuthorised() {
             return !regions.isEmpty();
         }
@@ -68,7 +74,10 @@ public class ListingTiers {
             Map<String, Long> items,
             Set<String> joined,
             Set<String> silent,
-            Set<String> calledSilent) {
+            Set<String> calledSilent,
+            Function<String, PartnershipState> states,
+            boolean ownBrand,
+            Set<String> codeReaders) {
         Stream<TierRow> below(String parent, int level) {
             return partners.stream()
                     .filter(partner -> partner.parent().equals(parent))
@@ -98,7 +107,10 @@ public class ListingTiers {
                     joined.contains(party),
                     calledSilent.contains(party)
                             ? Receipts.NOT_EXPECTED
-                            : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED);
+                            : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED,
+                    states.apply(party),
+                    ownBrand,
+                    codeReaders.contains(party));
         }
     }
 
@@ -106,9 +118,16 @@ public class ListingTiers {
     private final Organisations organisations;
     private final Partners partners;
     private final ReadModel model;
+    private final Partnerships partnerships;
 
     @Inject
-    ListingTiers(UnitOfWork unitOfWork, Organisations organisations, Partners partners, ReadModel model) {
+    ListingTiers(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Partners partners,
+            ReadModel model,
+            Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
@@ -117,7 +136,9 @@ public class ListingTiers {
 
     public List<TierRow> all() {
         OrganisationId self = unitOfWork.user().organisation();
-        return organisations.parties(self).stream()
+        return partnerships.lasting(self).stream()
+                .filter(party ->
+                        !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
                 .flatMap(party -> party.tenant().equals(self)
                         ? directory(self, true).below("", 1)
                         : directory(party.tenant(), false).below(party.id(), 1))
@@ -149,6 +170,8 @@ public class ListingTiers {
         String name = organisations.find(brand).map(Organisation::name).orElse("");
         List<Partner> all = partners.all(brand);
         Set<String> joined = joined(brand);
+        Function<String, PartnershipState> states =
+                partnerships.states(all.stream().map(Partner::partyId).toList());
         Sql items = Sql.of(
                 "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' GROUP BY 1");
         return unitOfWork.inDatabaseOf(
@@ -163,6 +186,9 @@ public class ListingTiers {
                         own ? items.sums(session) : Map.of(),
                         joined,
                         Arrivals.silentPartners(session),
-                        new PartnerRows(session).calledSilent()));
+                        new PartnerRows(session).calledSilent(),
+                        states,
+                        own,
+                        new PartnerRows(session).codeReaders()));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import java.text.Normalizer;
+import java.util.Optional;
 
 /**
  * A partner to be admitted, as it was typed.
@@ -23,5 +24,9 @@ public record PartnerForm(
                 .strip();
         login = login.strip();
         reference = reference.strip();
+    }
+
+    boolean isWorkshop() {
+        return Preset.named(kind).equals(Optional.of(Preset.WORKSHOP));
     }
 }

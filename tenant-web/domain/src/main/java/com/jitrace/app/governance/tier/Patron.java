@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -8,6 +9,7 @@ import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,7 +41,8 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
         TypedAreas areas = TypedAreas.read(form.places());
         if (Preset.named(form.kind()).isEmpty()) {
             faults.add(FieldFault.of("kind", "tiers.kind-bad", form.kind()));
-        } else if (!acts(form).contains(Preset.named(form.kind()).get().essentialAct())) {
+        } else if (!acts(form).contains(Preset.named(form.kind()).get().essentialAct())
+                || (right.isPresent() && form.isWorkshop())) {
             faults.add(FieldFault.of("kind", "tiers.kind-beyond"));
         }
         areas.unread().forEach(word -> faults.add(FieldFault.of("places", "tiers.place-bad", word)));
@@ -50,7 +53,11 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
         }
         if (right.filter(own -> !areas.codes().stream().allMatch(own::coversRegion))
                 .isPresent()) {
-            faults.add(FieldFault.of("places", "tiers.place-beyond", form.places()));
+            boolean within = areas.codes().stream()
+                    .allMatch(
+                            area -> right.orElseThrow().regions().stream().anyMatch(own -> Areas.contains(own, area)));
+            faults.add(
+                    FieldFault.of("places", within ? "tiers.place-not-listed" : "tiers.place-beyond", form.places()));
         }
         if (form.days() < 1 || form.days() > PartnerForm.DAYS_MAX) {
             faults.add(FieldFault.of("days", "tiers.days-bad", PartnerForm.DAYS_MAX));
@@ -68,15 +75,21 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
                 id,
                 to,
                 right.map(CertifiedAuthorisation::products).orElse(List.of("*")),
-                areas.isEmpty()
-                        ? right.orElseThrow().regions()
-                        : areas.stream().sorted().toList(),
+                regions(areas.isEmpty() ? right.orElseThrow().regions() : areas, form),
                 acts(form),
                 now,
                 Math.min(
                         now + Duration.ofDays(form.days()).toMillis(),
                         right.map(CertifiedAuthorisation::until).orElse(Long.MAX_VALUE)),
                 right.map(CertifiedAuthorisation::id));
+    }
+
+    private List<String> regions(Collection<String> areas, PartnerForm form) {
+        return (form.admitsOthers() ? Areas.withParts(areas) : areas)
+                .stream()
+                        .filter(area -> right.map(own -> own.coversRegion(area)).orElse(true))
+                        .sorted()
+                        .toList();
     }
 
     private List<Act> acts(PartnerForm form) {

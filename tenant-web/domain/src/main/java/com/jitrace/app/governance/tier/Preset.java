@@ -60,7 +60,7 @@ public enum Preset {
     }
 
     /** Those of its first account. */
-    Set<Role> roles() {
+    public Set<Role> roles() {
         return switch (this) {
             case DISTRIBUTOR, SHOP, PRINTER, PARTS_DISTRIBUTOR, WORKSHOP -> Set.of(Role.DISTRIBUTOR);
             case SUPPLIER -> Set.of(Role.SUPPLIER);

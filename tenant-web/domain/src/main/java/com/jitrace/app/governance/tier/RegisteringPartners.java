@@ -50,8 +50,12 @@ class RegisteringPartners implements PreSubmitDelivery {
                         from, session -> commitments.openedText(session, admission.nameCommit(), "name"));
                 String onPlatform = unitOfWork.inDatabaseOf(
                         from, session -> commitments.openedText(session, admission.nameCommit(), "organisation"));
-                organisations
-                        .named(onPlatform.isEmpty() ? name : onPlatform)
+                String reference = unitOfWork.inDatabaseOf(
+                        from, session -> commitments.openedText(session, admission.nameCommit(), "reference"));
+                // rows of earlier versions have only the names
+                (reference.isEmpty()
+                                ? organisations.named(onPlatform.isEmpty() ? name : onPlatform)
+                                : organisations.find(new OrganisationId(reference)))
                         .ifPresent(partner -> register(from, tenant, partner, name, admission.party()));
             }
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -9,62 +9,105 @@ import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.Limits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.hibernate.Session;
 
-/** Revokes all authorisations of some parties that the signed-in organisation can revoke. */
+/** Revokes the authorisations of some partners, and ends the partnerships that are left without one. */
 @ApplicationScoped
 class Revocations {
+    private record Revoked(Set<String> authorisations, List<Long> submissions) {}
+
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final ReadModel model;
     private final Outbox outbox;
     private final ChainRules rules;
+    private final Partnerships partnerships;
 
     @Inject
-    Revocations(UnitOfWork unitOfWork, Organisations organisations, ReadModel model, Outbox outbox, ChainRules rules) {
+    Revocations(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ReadModel model,
+            Outbox outbox,
+            ChainRules rules,
+            Partnerships partnerships) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.model = model;
         this.outbox = outbox;
         this.rules = rules;
+        this.partnerships = partnerships;
     }
 
-    /** The organisation's own party, if it is a brand. */
-    Optional<String> brandParty() {
-        OrganisationId self = unitOfWork.user().organisation();
-        return organisations.findParty(self, self).map(Party::id);
+    /** The signed-in organisation's party for the brand of this partner. */
+    Party ownParty(String partner) {
+        return organisations
+                .partyById(partner)
+                .flatMap(found -> organisations.findParty(unitOfWork.user().organisation(), found.tenant()))
+                .orElseThrow();
     }
 
-    /** Returns the rows of the outbox: one for each authorisation, so that one that has just ended holds up no other. */
-    List<Long> revoke(Set<String> parties) {
-        SignedIn who = unitOfWork.user();
-        Set<String> own = organisations.parties(who.organisation()).stream()
-                .map(Party::id)
-                .collect(Collectors.toSet());
-        Optional<String> brand = brandParty().filter(party -> rules.haveBrandPowers());
-        return unitOfWork.inOwnDatabase(session -> {
-            List<CertifiedAuthorisation> lasting = model.authorisations(session).stream()
-                    .filter(auth -> parties.contains(auth.toParty())
-                            && auth.lasts(unitOfWork.now())
-                            && (brand.isPresent() || own.contains(auth.byParty())))
+    /**
+     * Returns the rows of the outbox: one for each authorisation, so that one that has just ended holds up no other.
+     *
+     * @param by the brand, or the distributor above them
+     */
+    List<Long> end(Party by, Set<String> parties) {
+        List<CertifiedAuthorisation> before = unitOfWork.inDatabaseOf(by.tenant(), this::lasting);
+        Revoked revoked = revoke(by, parties);
+        Set<String> gone = new HashSet<>(revoked.authorisations());
+        for (int tier = 1; tier < Limits.AUTHORISATION_DEPTH_MAX; tier++) {
+            gone.addAll(before.stream()
+                    .filter(auth -> gone.contains(auth.parent()))
+                    .map(CertifiedAuthorisation::id)
+                    .toList());
+        }
+        Set<String> ended = new HashSet<>(parties);
+        before.stream().filter(auth -> gone.contains(auth.id())).forEach(auth -> ended.add(auth.toParty()));
+        before.stream().filter(auth -> !gone.contains(auth.id())).forEach(auth -> ended.remove(auth.toParty()));
+        ended.stream()
+                .flatMap(party -> organisations.partyById(party).stream())
+                .forEach(party -> partnerships.end(
+                        party, party.organisation().equals(unitOfWork.user().organisation())));
+        return revoked.submissions();
+    }
+
+    private Revoked revoke(Party by, Set<String> parties) {
+        boolean anyTier = by.tenant().equals(by.organisation()) && rules.haveBrandPowers();
+        return unitOfWork.inDatabaseOf(by.organisation(), session -> {
+            List<CertifiedAuthorisation> revocable = lasting(session).stream()
+                    .filter(auth -> anyTier || auth.byParty().equals(by.id()))
                     .toList();
-            Set<String> ids = lasting.stream().map(CertifiedAuthorisation::id).collect(Collectors.toSet());
-            return lasting.stream()
-                    .filter(auth -> !ids.contains(auth.parent()))
-                    .map(auth -> outbox.add(
-                            session,
-                            who.organisation(),
-                            brand.orElse(auth.byParty()),
-                            "revoke",
-                            who,
-                            List.of(new Revoke(auth.id()))))
-                    .toList();
+            Set<String> ids = revocable.stream()
+                    .filter(auth -> parties.contains(auth.toParty()))
+                    .map(CertifiedAuthorisation::id)
+                    .collect(Collectors.toSet());
+            return new Revoked(
+                    ids,
+                    revocable.stream()
+                            .filter(auth -> ids.contains(auth.id()) && !ids.contains(auth.parent()))
+                            .flatMap(auth -> Authorising.revocations(revocable, auth.id()).stream())
+                            .map(revocation -> outbox.add(
+                                    session,
+                                    by.organisation(),
+                                    by.id(),
+                                    "revoke",
+                                    unitOfWork.user(),
+                                    List.of(revocation)))
+                            .toList());
         });
+    }
+
+    private List<CertifiedAuthorisation> lasting(Session session) {
+        return model.authorisations(session).stream()
+                .filter(auth -> auth.lasts(unitOfWork.now()))
+                .toList();
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Lists what brands allow the signed-in organisation. */
 @ApplicationScoped
-@Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ListingRights {
     /** An authorisation with the names of its brand and its products. */
     public record Right(String brand, CertifiedAuthorisation authorisation, List<String> products) {}

@@ -1,11 +1,14 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.time.ZoneId;
@@ -21,22 +24,31 @@ public class OwnTrade {
      * @param admits whether it is a partner that may admit partners, or could once
      * @param shop whether the person works at an open shop
      * @param orders whether an online shop has sent it orders
+     * @param forBrands false for the administrator of a brand that works for no other
+     * @param releases whether it is a contract manufacturer, or has one
      */
-    public record Profile(boolean parts, boolean admits, boolean shop, boolean orders, ZoneId zone) {
-        public static final Profile PLAIN = new Profile(false, false, false, false, ZoneOffset.UTC);
+    public record Profile(
+            boolean parts,
+            boolean admits,
+            boolean shop,
+            boolean orders,
+            boolean forBrands,
+            boolean releases,
+            ZoneId zone) {
+        public static final Profile PLAIN = new Profile(false, false, false, false, false, false, ZoneOffset.UTC);
 
         public Profile withParts() {
-            return new Profile(true, admits, shop, orders, zone);
+            return new Profile(true, admits, shop, orders, forBrands, releases, zone);
         }
     }
 
     private static final String QUERY = """
             SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate)
-                OR EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%commission%'),
+                OR EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%commission%' AND acts NOT LIKE '%release%'),
               EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%authorise%'),
               EXISTS (SELECT 1 FROM site_staff WHERE account_id = ?),
               COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC'),
-              EXISTS (SELECT 1 FROM shop_order)""";
+              EXISTS (SELECT 1 FROM shop_order), ?""";
 
     private final Databases databases;
     private final Sites sites;
@@ -55,7 +67,7 @@ public class OwnTrade {
             SignedIn who = user.required();
             Profile read = databases.of(
                     who.organisation(),
-                    session -> Sql.of(QUERY, who.accountId())
+                    session -> Sql.of(QUERY, who.accountId(), ReadModel.anyAuthorisationFor("release"))
                             .list(
                                     session,
                                     row -> new Profile(
@@ -63,6 +75,8 @@ public class OwnTrade {
                                             row.getBoolean(2),
                                             row.getBoolean(3),
                                             row.getBoolean(5),
+                                            true,
+                                            row.getBoolean(6),
                                             ZoneId.of(row.getString(4))))
                             .getFirst());
             profile = new Profile(
@@ -70,6 +84,10 @@ public class OwnTrade {
                     read.admits(),
                     read.shop() && sites.of(who).filter(Site::sells).isPresent(),
                     read.orders(),
+                    !who.has(Role.BRAND_ADMIN)
+                            || databases.readControl(
+                                    session -> Organisations.worksForOthers(session, who.organisation())),
+                    read.releases(),
                     read.zone());
         }
         return Objects.requireNonNullElse(profile, Profile.PLAIN);

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Opens and disables accounts, and finds the account for a password. */
@@ -257,5 +259,21 @@ public class Accounts {
     static SignedIn describe(Session session, Account account) {
         return account.signedIn(
                 session.find(Organisation.class, account.organisationId()).name());
+    }
+
+    /** Gives the administrators of a partner that has become a brand the brand's roles beside their own; repeatable. */
+    public void makeBrandAdministrators(OrganisationId organisation) {
+        databases
+                .control(session -> {
+                    List<Account> leaders = Team.all(session, organisation).stream()
+                            .filter(account ->
+                                    account.leads() && !account.roles().contains(Role.BRAND_ADMIN))
+                            .toList();
+                    leaders.forEach(account -> account.takeRoles(
+                            Stream.concat(account.roles().stream(), Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER))
+                                    .collect(Collectors.toSet())));
+                    return leaders;
+                })
+                .forEach(account -> changed(account.id()));
     }
 }

@@ -4,6 +4,8 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The accounts of one organisation with the rules for changes: only roles of its kind, and always at least one administrator. */
 record Roster(Organisation.Kind kind, List<Place> places) {
@@ -22,8 +24,16 @@ record Roster(Organisation.Kind kind, List<Place> places) {
         };
     }
 
+    /** A brand gives a partner's roles only beside one of its own. */
+    static Set<Role> withPartnerRoles(Organisation.Kind kind) {
+        return Stream.of(kind, Organisation.Kind.PARTNER)
+                .flatMap(one -> rolesOf(one).stream())
+                .collect(Collectors.toSet());
+    }
+
     Optional<String> refuseRoles(Set<Role> roles) {
-        if (roles.isEmpty() || !rolesOf(kind).containsAll(roles)) {
+        boolean alsoForOthers = roles.contains(Role.BRAND_ADMIN) || roles.contains(Role.BRAND_USER);
+        if (roles.isEmpty() || !(alsoForOthers ? withPartnerRoles(kind) : rolesOf(kind)).containsAll(roles)) {
             return Optional.of("team.roles-bad");
         }
         return roles.contains(Role.AUDITOR) && roles.size() > 1 ? Optional.of("team.auditor-alone") : Optional.empty();

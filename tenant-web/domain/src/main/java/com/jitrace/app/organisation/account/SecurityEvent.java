@@ -86,6 +86,9 @@ public class SecurityEvent {
         OWN_KEY_SIGNED,
         OWN_KEY_DECLINED,
         PARTNER_ADMITTED,
+        PARTNERSHIP_ACCEPTED,
+        CODE_ACCESS_GIVEN,
+        CODE_ACCESS_ENDED,
         PARTNERSHIP_ENDED
     }
 

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -73,7 +74,10 @@ public class Team {
 
     /** The roles that this organisation can give. */
     public Set<Role> roles() {
-        return Roster.rolesOf(databases.control(session -> kind(session, user.required())));
+        return databases.control(
+                session -> Organisations.worksForOthers(session, user.required().organisation())
+                        ? Roster.withPartnerRoles(kind(session, user.required()))
+                        : Roster.rolesOf(kind(session, user.required())));
     }
 
     public List<Member> members() {

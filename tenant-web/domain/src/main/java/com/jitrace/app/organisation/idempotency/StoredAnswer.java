@@ -16,4 +16,8 @@ public record StoredAnswer(int status, Optional<String> location, Optional<Strin
     public byte[] body() {
         return body.clone();
     }
+
+    public StoredAnswer withoutBody() {
+        return new StoredAnswer(status, location, Optional.empty(), new byte[0]);
+    }
 }

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.hibernate.Session;
@@ -125,5 +126,10 @@ public class Keyring {
         byte[] bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);
         return bytes;
+    }
+
+    /** The parties as which the organisation of this session can sign. */
+    public static Set<String> parties(Session session) {
+        return Set.copyOf(Sql.of("SELECT party_id FROM party_key").texts(session));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -23,9 +24,11 @@ public class Partners {
 
     private final Databases databases;
     private final Organisations organisations;
+    private final Partnerships partnerships;
 
     @Inject
-    Partners(Databases databases, Organisations organisations) {
+    Partners(Databases databases, Organisations organisations, Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
     }
@@ -52,7 +55,7 @@ public class Partners {
      * of the brand.
      */
     public List<Addressee> addressees(OrganisationId self, OrganisationId brand) {
-        Optional<Party> own = organisations.findParty(self, brand);
+        Optional<Party> own = partnerships.lasting(self, brand);
         if (own.isEmpty()) {
             return List.of();
         }
@@ -67,12 +70,17 @@ public class Partners {
 
     /** All to whom an organisation can ship: its own partners, its brands, and the partners that those let it see. */
     public List<Addressee> addressees(OrganisationId self) {
-        return organisations.parties(self).stream()
+        List<Addressee> all = partnerships.lasting(self).stream()
                 .flatMap(party -> receivers(self, party.tenant()).stream())
+                .toList();
+        Function<String, PartnershipState> states =
+                partnerships.states(all.stream().map(Addressee::party).toList());
+        return all.stream()
+                .filter(one -> states.apply(one.party()) != PartnershipState.ENDED)
                 .toList();
     }
 
-    /** The same for the goods of one brand. */
+    /** The same for the goods of one brand, with former partners, so that a refusal can say why. */
     public List<Addressee> receivers(OrganisationId self, OrganisationId brand) {
         if (brand.equals(self)) {
             return all(self).stream()
@@ -104,6 +112,16 @@ public class Partners {
                 .isPresent();
     }
 
+    public boolean lasts(Party party) {
+        return partnerships.lasts(party);
+    }
+
+    /** Whether neither's partnership has ended. */
+    public boolean bothLast(Party from, String toParty) {
+        return partnerships.lasts(from)
+                && organisations.partyById(toParty).filter(partnerships::lasts).isPresent();
+    }
+
     /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
     public Set<String> seen(Session session, String partyId) {
         return Set.copyOf(Sql.of(
@@ -123,5 +141,6 @@ public class Partners {
             }
             return true;
         });
+        organisations.partyById(partyId).ifPresent(partnerships::begin);
     }
 }

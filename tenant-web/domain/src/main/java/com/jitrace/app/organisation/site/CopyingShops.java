@@ -2,6 +2,9 @@ package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -12,14 +15,16 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 
-/** Copies a partner's own shops to its brands, for their consumers' pages. Its warehouses stay with it. */
+/** Copies a partner's own shops to the brands of its active partnerships, for their consumers' pages. Its warehouses stay with it. */
 @ApplicationScoped
 class CopyingShops implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
+    private final Partnerships partnerships;
 
     @Inject
-    CopyingShops(Databases databases, Organisations organisations) {
+    CopyingShops(Databases databases, Organisations organisations, Partnerships partnerships) {
+        this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
     }
@@ -29,25 +34,31 @@ class CopyingShops implements Subscriber {
         return "shop-copies";
     }
 
-    /** An authorisation may come from a new brand. */
     @Override
     public Set<String> types() {
-        return Set.of(SitesChanged.TYPE, "entry.authorise");
+        return Set.of(SitesChanged.TYPE, PartnershipChanged.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        List<Party> parties = organisations.parties(organisation).stream()
-                .filter(party -> !party.tenant().equals(organisation))
-                .toList();
-        if (!parties.isEmpty()) {
-            List<Site> shops =
-                    databases.of(organisation, session -> new SiteRows(session).where(Sql.of("party = ''"))).stream()
-                            .filter(Site::sells)
-                            .toList();
-            parties.forEach(party ->
-                    databases.of(party.tenant(), session -> new SiteRows(session).replaceCopies(party.id(), shops)));
+        if (event.type().equals(PartnershipChanged.TYPE)) {
+            organisations.partyById(event.as(PartnershipChanged.class).party()).ifPresent(this::copy);
+        } else {
+            organisations.parties(organisation).stream()
+                    .filter(party -> !party.tenant().equals(organisation))
+                    .forEach(this::copy);
         }
         return Result.DONE;
+    }
+
+    private void copy(Party party) {
+        List<Site> shops = partnerships.newestState(party) == PartnershipState.ACTIVE
+                ? databases
+                        .of(party.organisation(), session -> new SiteRows(session).where(Sql.of("party = ''")))
+                        .stream()
+                        .filter(Site::sells)
+                        .toList()
+                : List.of();
+        databases.of(party.tenant(), session -> new SiteRows(session).replaceCopies(party.id(), shops));
     }
 }

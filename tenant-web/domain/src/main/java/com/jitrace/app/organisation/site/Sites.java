@@ -1,47 +1,75 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds an organisation's sites: those in its own database, and those that its brands listed for it. Call it outside transactions. */
 @ApplicationScoped
 public class Sites {
     private final Databases databases;
-    private final Organisations organisations;
+    private final Partnerships partnerships;
 
     @Inject
-    Sites(Databases databases, Organisations organisations) {
+    Sites(Databases databases, Partnerships partnerships) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.partnerships = partnerships;
     }
 
     /** Its own sites and, for a brand, the shops of its partners; by name. */
     public List<Site> all(OrganisationId self) {
-        return where(self, Sql.of("TRUE"));
+        return where(self, Sql.of("TRUE"), party -> partnerships.state(party) == PartnershipState.ACTIVE);
     }
 
-    /** One of the organisation's own sites that is open, by its id or its GLN. */
+    /** One of the organisation's own sites that is open, by its id or its GLN. What it keeps itself goes before what a brand lists. */
     public Optional<Site> open(OrganisationId self, String idOrGln) {
-        return where(
-                        self,
-                        Sql.of(
-                                "closed = 0 AND ? <> '' AND (id = ? OR gln = ?)",
-                                Sql.ascii(idOrGln),
-                                Sql.ascii(idOrGln),
-                                Sql.ascii(idOrGln)))
-                .stream()
+        return where(self, isOpen(idOrGln), party -> true).stream()
                 .filter(site -> site.party().isEmpty())
+                .min(Comparator.comparing(site -> !site.editable()));
+    }
+
+    /** The open site with this id or GLN that each brand lists for it. Empty if it handles the goods of one brand only. */
+    public Map<OrganisationId, Site> byBrand(OrganisationId self, String idOrGln) {
+        List<Party> parties = partnerships.lasting(self);
+        Map<OrganisationId, Site> sites = new HashMap<>();
+        if (parties.size() > 1) {
+            parties.forEach(party -> listed(party, isOpen(idOrGln)).forEach(site -> sites.put(party.tenant(), site)));
+        }
+        return sites;
+    }
+
+    /** The partner for which the brand itself lists an open site with this GLN; a partner could give its own shop a rival's. */
+    public Optional<String> partnerAt(OrganisationId brand, String gln) {
+        return databases
+                .read(brand, session -> new SiteRows(session).where(Sql.of("copied = 0 AND ?", isOpen(gln))))
+                .stream()
+                .map(Site::party)
                 .findFirst();
+    }
+
+    private static Sql isOpen(String idOrGln) {
+        String name = Sql.ascii(idOrGln);
+        return Sql.of("closed = 0 AND ? <> '' AND (id = ? OR gln = ?)", name, name, name);
+    }
+
+    private List<Site> listed(Party party, Sql condition) {
+        return databases.of(
+                party.tenant(),
+                session ->
+                        new SiteRows(session).where(Sql.of("party = ? AND copied = 0 AND ?", party.id(), condition)));
     }
 
     /** The open site at which this person works. */
@@ -55,14 +83,11 @@ public class Sites {
                 .flatMap(id -> open(who.organisation(), id));
     }
 
-    private List<Site> where(OrganisationId self, Sql condition) {
+    private List<Site> where(OrganisationId self, Sql condition, Predicate<Party> counts) {
         List<Site> all = new ArrayList<>(databases.of(self, session -> new SiteRows(session).where(condition)));
-        for (Party party : organisations.parties(self)) {
-            if (!party.tenant().equals(self)) {
-                Sql listed = Sql.of("party = ? AND copied = 0 AND ?", party.id(), condition);
-                databases
-                        .of(party.tenant(), session -> new SiteRows(session).where(listed))
-                        .forEach(site -> all.add(site.seenByItsPartner()));
+        for (Party party : partnerships.lasting(self)) {
+            if (!party.tenant().equals(self) && counts.test(party)) {
+                listed(party, condition).forEach(site -> all.add(site.seenByItsPartner()));
             }
         }
         all.sort(Comparator.comparing(Site::name, String.CASE_INSENSITIVE_ORDER));

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "organisation")
 public class Organisation {
+    private static final int KEPT_NAME_CHARACTERS_MAX = 100;
+    private static final int SUFFIX_DIGITS = 8;
+
     public enum Kind {
         OPERATOR,
         BRAND,
@@ -40,6 +43,20 @@ public class Organisation {
         this.domain = domain;
         this.prefixes = prefixes;
         this.createdAt = createdAt;
+    }
+
+    void becomeBrand(Newcomer who) {
+        kind = Kind.BRAND;
+        name = who.name();
+        domain = who.domain();
+        prefixes = who.prefixes();
+        proved(who.provedBy(), who.provedAt());
+    }
+
+    /** Nobody has checked a partner's name, so it gives way to a brand's. The directories of its brands keep the old one. */
+    void freeName() {
+        name = name.substring(0, Math.min(name.length(), KEPT_NAME_CHARACTERS_MAX)) + " "
+                + id.substring(0, SUFFIX_DIGITS);
     }
 
     Organisation proved(String by, long at) {

@@ -2,9 +2,11 @@ package com.jitrace.app.organisation.tenancy;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public class Organisations {
 
     private static final long KNOWN_MAX = 10_000;
+    private static final Duration PARTNER_KEPT = Duration.ofMinutes(1);
+    private static final Duration BRAND_KEPT = Duration.ofDays(365);
 
     /** An organisation that acts for a brand. */
     private record Acting(OrganisationId organisation, OrganisationId tenant) {}
@@ -28,9 +32,12 @@ public class Organisations {
     private final Clock clock;
     private final RandomGenerator random;
 
-    /** Every verdict needs organisations and parties, and they never change, so they are cached once found. */
-    private final Cache<OrganisationId, Organisation> known =
-            Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
+    /** Every verdict needs organisations and parties, so they are cached once found. Only a partner can change. */
+    private final Cache<OrganisationId, Organisation> known = Caffeine.newBuilder()
+            .expireAfter(Expiry.creating((OrganisationId id, Organisation one) ->
+                    one.kind() == Organisation.Kind.PARTNER ? PARTNER_KEPT : BRAND_KEPT))
+            .maximumSize(KNOWN_MAX)
+            .build();
 
     private final Cache<Acting, Party> knownParties =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
@@ -96,10 +103,20 @@ public class Organisations {
         creating.discardUnused(id);
     }
 
-    /** Admits a brand for which {@link #prepare} was called, with its own party; repeatable. */
+    /** Admits a brand for which {@link #prepare} was called, or that was a partner, with its own party; repeatable. */
     public void admit(OrganisationId id, Newcomer who, String partyId) {
         databases.control(session -> {
-            if (session.find(Organisation.class, id.value()) == null) {
+            Organisation before = session.find(Organisation.class, id.value());
+            named(session, who.name())
+                    .filter(other -> other.kind() == Organisation.Kind.PARTNER
+                            && !other.id().equals(id))
+                    .ifPresent(Organisation::freeName);
+            session.flush();
+            if (before != null && before.kind() == Organisation.Kind.PARTNER) {
+                before.becomeBrand(who);
+                Sql.of("UPDATE organisation SET paying_brand = NULL WHERE id = ?", id.value())
+                        .execute(session);
+            } else if (before == null) {
                 session.persist(new Organisation(
                                 id, Organisation.Kind.BRAND, who.name(), who.domain(), who.prefixes(), clock.millis())
                         .proved(who.provedBy(), who.provedAt()));
@@ -107,6 +124,7 @@ public class Organisations {
             }
             return true;
         });
+        known.invalidate(id);
         party(id, id, "brand", partyId);
     }
 
@@ -211,6 +229,15 @@ public class Organisations {
                         "from Party p where p.organisationId = :organisation order by p.id", Party.class)
                 .setParameter("organisation", organisation.value())
                 .list());
+    }
+
+    /** Whether it has a party for another brand; in a session on the control database. */
+    public static boolean worksForOthers(Session control, OrganisationId id) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM party WHERE organisation_id = ? AND tenant_id <> organisation_id",
+                                id.value())
+                        .number(control)
+                > 0;
     }
 
     public Optional<Party> partyById(String id) {

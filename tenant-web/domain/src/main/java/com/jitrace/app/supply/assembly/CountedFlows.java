@@ -75,7 +75,9 @@ class CountedFlows {
         if (party.isEmpty()) {
             return refused("", "capture.not-a-partner");
         }
-        return flow.to().filter(to -> !partners.mayShip(party.get(), to)).isPresent()
+        return flow.to()
+                        .filter(to -> !partners.mayShip(party.get(), to) || !partners.bothLast(party.get(), to))
+                        .isPresent()
                 ? refused("", "partners.not-for-shipping")
                 : count.apply(party.get());
     }

@@ -88,7 +88,7 @@ public class UnfinishedItems implements UnfinishedGoods {
 
     /** Unfinished items may go to a partner that finishes them. */
     private boolean isBuiltByPartners(Session session, String product) {
-        return model.authorisations(session).stream()
+        return model.authorisationsForOwnGoods(session).stream()
                 .anyMatch(auth -> auth.allows("assemble", clock.millis()) && auth.covers(product));
     }
 

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -110,5 +111,12 @@ public class Allotments {
     private static boolean isRefused(Session session, CodeBatch batch) {
         OutboxRow row = session.find(OutboxRow.class, batch.outboxId());
         return row != null && row.state() == OutboxRow.State.REFUSED;
+    }
+
+    /** A query for the supplier that has drawn the batch in this column. */
+    public static Sql drawerOf(Sql ref) {
+        return Sql.of(
+                "SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ?",
+                ref);
     }
 }

@@ -5,15 +5,28 @@ import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.EntryCertified;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
-/** Notifies a supplier of codes that it may draw, and the manufacturer of those that it drew. */
+/** Notifies a supplier of codes that it may draw or download, and the manufacturer of those that it drew. */
 @ApplicationScoped
 class CodeNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying, Catalogue catalogue) {
+    Subscriber notifier(Notifying notifying, Catalogue catalogue, Databases databases) {
         return new Notifier("part-code-notifications", notifying)
+                .on(
+                        "entry.issue",
+                        EntryCertified.class,
+                        (manufacturer, issue) ->
+                                databases
+                                        .read(manufacturer, Allotments.drawerOf(Sql.of("?", issue.subject()))::texts)
+                                        .stream()
+                                        .findFirst()
+                                        .map(supplier -> new Addressees.AtSupplier(supplier)
+                                                .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
                 .on(
                         CodesDrawn.TYPE,
                         CodesDrawn.class,

@@ -69,9 +69,19 @@ public class GivingNotices {
         }
         SignedIn who = unitOfWork.user();
         List<Party> customers = who.has(Role.SUPPLIER) ? customers(who.organisation()) : List.of();
-        if (who.has(Role.SUPPLIER) && customers.isEmpty()) {
+        boolean isBrand = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
+        if (who.has(Role.SUPPLIER) && !isBrand && customers.isEmpty()) {
             return new NotGiven("quality.unknown", "");
         }
+        Outcome outcome = give(about, finding, customers);
+        return isBrand && !customers.isEmpty() && outcome instanceof NotGiven
+                ? give(about, finding, List.of())
+                : outcome;
+    }
+
+    /** @param customers none for a notice about the organisation's own goods */
+    private Outcome give(String about, FaultDescription finding, List<Party> customers) {
+        SignedIn who = unitOfWork.user();
         Set<String> makers = customers.stream().map(Party::id).collect(Collectors.toSet());
         NamedGoodsFinder.Search search = named.find(who.organisation(), about, makers);
         if (!(search instanceof NamedGoodsFinder.Found found)) {

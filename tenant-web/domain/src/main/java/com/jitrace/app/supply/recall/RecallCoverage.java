@@ -1,11 +1,13 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.ItemName;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -13,7 +15,7 @@ import org.hibernate.Session;
 /**
  * The items of a recall in force.
  *
- * @param blockTime when it was published; a partial lifting changes the recall's id, but neither this nor its document
+ * @param blockTime when it was published; a partial lifting changes neither this nor its document
  * @param items their indices, by batch
  */
 public record RecallCoverage(long blockTime, String document, Map<String, BitSet> items) {
@@ -24,15 +26,29 @@ public record RecallCoverage(long blockTime, String document, Map<String, BitSet
                 .collect(Collectors.groupingBy(RecallFlag::leafIndex))
                 .values()
                 .stream()
-                .map(flags -> new RecallCoverage(
-                        flags.getFirst().blockTime(),
-                        flags.getFirst().doc(),
-                        new AffectedItems(model, session).indices(RecallSubjects.scope(flags))))
+                .map(flags -> of(model, session, flags))
                 .toList();
     }
 
     public boolean covers(ItemName item) {
         BitSet indices = items.get(item.batch());
         return indices != null && indices.get(item.index());
+    }
+
+    /** Empty unless the recall with this id is in force. */
+    public static Optional<RecallCoverage> of(ReadModel model, Session session, long id) {
+        return OwnRecall.all(session).stream()
+                .filter(recall -> recall.id() == id)
+                .map(OwnRecall::inForce)
+                .filter(flags -> !flags.isEmpty())
+                .findFirst()
+                .map(flags -> of(model, session, flags));
+    }
+
+    private static RecallCoverage of(ReadModel model, Session session, List<RecallFlag> flags) {
+        return new RecallCoverage(
+                flags.getFirst().blockTime(),
+                flags.getFirst().doc(),
+                new AffectedItems(model, session).indices(RecallSubjects.scope(flags)));
     }
 }

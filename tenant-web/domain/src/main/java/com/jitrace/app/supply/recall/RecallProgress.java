@@ -11,7 +11,12 @@ import java.util.Optional;
  * @param answers by party id
  */
 public record RecallProgress(
-        long id, String subject, Optional<RecallNotice> notice, Effect effect, Map<String, Reply> answers) {
+        long id,
+        String subject,
+        Optional<RecallNotice> notice,
+        Effect effect,
+        Map<String, Reply> answers,
+        long liftedItems) {
     /** What a holder did with the items. */
     public enum Answer {
         HELD,

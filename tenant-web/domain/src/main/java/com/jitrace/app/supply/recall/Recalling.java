@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -12,11 +13,9 @@ import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -86,7 +85,11 @@ public class Recalling {
 
     /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */
     public List<Scope> toLift(List<Scope> named) {
-        return unitOfWork.inOwnDatabase(session -> NamedScopes.toLift(named, model.recallsInForce(session)));
+        return unitOfWork.inOwnDatabase(session -> NamedScopes.toLift(
+                named,
+                OwnRecall.all(session).stream()
+                        .flatMap(recall -> recall.inForce().stream())
+                        .toList()));
     }
 
     /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
@@ -171,19 +174,14 @@ public class Recalling {
 
     /** The brand's recalls, newest first. */
     public List<Published> published() {
-        return unitOfWork.inOwnDatabase(session -> session
-                .createQuery("from RecallFlag r order by r.id.leafIndex desc, r.id.part", RecallFlag.class)
-                .list()
-                .stream()
-                .collect(Collectors.groupingBy(RecallFlag::leafIndex, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(flags -> published(session, flags))
+        return unitOfWork.inOwnDatabase(session -> OwnRecall.all(session).reversed().stream()
+                .map(recall -> published(session, recall))
                 .toList());
     }
 
-    private Published published(Session session, List<RecallFlag> flags) {
-        List<RecallFlag> inForce = flags.stream().filter(flag -> !flag.lifted()).toList();
+    private Published published(Session session, OwnRecall recall) {
+        List<RecallFlag> flags = recall.original();
+        List<RecallFlag> inForce = recall.inForce();
         Scope scope = RecallSubjects.scope(inForce.isEmpty() ? flags : inForce);
         return new Published(
                 flags.getFirst().leafIndex(),

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Scope;
@@ -9,7 +10,6 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -30,21 +30,22 @@ class RecallsInForce {
 
     /** Those whose index in the log is wanted, oldest first. */
     List<RecallProgress> read(Session session, LongPredicate wanted) {
-        return model.recallsInForce(session).stream()
-                .filter(flag -> wanted.test(flag.leafIndex()))
-                .collect(Collectors.groupingBy(RecallFlag::leafIndex, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(flags -> progress(session, flags))
+        return OwnRecall.all(session).stream()
+                .filter(recall -> wanted.test(recall.id()) && !recall.inForce().isEmpty())
+                .map(recall -> progress(session, recall))
                 .toList();
     }
 
-    private RecallProgress progress(Session session, List<RecallFlag> flags) {
+    private RecallProgress progress(Session session, OwnRecall recall) {
+        List<RecallFlag> flags = recall.inForce();
         RecallFlag first = flags.getFirst();
         Scope scope = RecallSubjects.scope(flags);
         Map<String, RecallProgress.Reply> answers = Sql.of(
-                        "SELECT party_id, answer, items, answered_at FROM recall_answer WHERE leaf_index = ?",
-                        first.leafIndex())
+                        "SELECT party_id, answer, items, answered_at FROM recall_answer WHERE leaf_index IN (?) ORDER BY answered_at",
+                        recall.flags().stream()
+                                .map(RecallFlag::leafIndex)
+                                .distinct()
+                                .toList())
                 .list(
                         session,
                         row -> Map.entry(
@@ -54,12 +55,13 @@ class RecallsInForce {
                                         row.getLong(3),
                                         row.getLong(4))))
                 .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
         return new RecallProgress(
-                first.leafIndex(),
+                recall.id(),
                 subjects.subject(session, scope),
                 documents.document(session, first.doc()).map(RecallNotice::of),
                 new AffectedItems(model, session).of(scope).orElse(Effect.NOTHING),
-                answers);
+                answers,
+                recall.liftedItems());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.geo.Areas;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -84,6 +85,10 @@ public class CertifiedAuthorisation {
 
     /** ISO 3166-2 regions or ISO 3166-1 countries, or "*". */
     public List<String> regions() {
+        return acts.contains("authorise") ? Areas.withoutParts(regionsOnChain()) : regionsOnChain();
+    }
+
+    private List<String> regionsOnChain() {
         return List.of(regions.split(" "));
     }
 
@@ -124,8 +129,8 @@ public class CertifiedAuthorisation {
 
     /** Whether its scope covers an ISO 3166-2 region. */
     public boolean coversRegion(String region) {
-        return regions().contains("*")
-                || regions().contains(region)
-                || region.length() > 2 && regions().contains(region.substring(0, 2));
+        return regionsOnChain().contains("*")
+                || regionsOnChain().contains(region)
+                || region.length() > 2 && regionsOnChain().contains(region.substring(0, 2));
     }
 }

@@ -46,7 +46,8 @@ public class KnownRights {
         if (last != null && last.height() == cursor.rightsHeight()) {
             return last;
         }
-        Rights read = new Rights(cursor.rightsHeight(), model.licences(session), model.authorisations(session));
+        Rights read =
+                new Rights(cursor.rightsHeight(), model.licences(session), model.authorisationsForOwnGoods(session));
         known.put(organisation, read);
         return read;
     }

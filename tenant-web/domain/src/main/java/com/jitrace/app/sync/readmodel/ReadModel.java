@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.LockModeType;
@@ -8,6 +9,7 @@ import java.sql.ResultSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.hibernate.query.Query;
@@ -61,6 +63,19 @@ public class ReadModel {
     public List<CertifiedAuthorisation> authorisations(Session session) {
         return session.createQuery("from CertifiedAuthorisation a order by a.from, a.id", CertifiedAuthorisation.class)
                 .list();
+    }
+
+    /** Without those under which the organisation works for other brands, or that it has passed on for them. */
+    public List<CertifiedAuthorisation> authorisationsForOwnGoods(Session session) {
+        List<CertifiedAuthorisation> all = authorisations(session);
+        Set<String> own = Keyring.parties(session);
+        Set<String> forOthers = all.stream()
+                .map(CertifiedAuthorisation::toParty)
+                .filter(own::contains)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(auth -> !forOthers.contains(auth.toParty()) && !forOthers.contains(auth.byParty()))
+                .toList();
     }
 
     /** Those that one party was given. */

@@ -79,7 +79,7 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     OwnerAnswer<Long> claimByReceipt(OwnerAnswer<IssuingReceiptCodes.ReceiptCode> receipt) {
-        return claim(done(receipt).url().replaceFirst(".*/", ""), "Hamburg");
+        return claim(done(receipt).url().reveal().replaceFirst(".*/", ""), "Hamburg");
     }
 
     OwnerAnswer<Long> claim() {

@@ -5,6 +5,13 @@ import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.ShowingPartners;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.notification.Notification;
@@ -24,9 +31,12 @@ import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestWorks;
+import com.jitrace.chain.entry.Act;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -173,5 +183,43 @@ class OrderingPartsTest {
 
     private Claim claim(String notice) {
         return works.admin(SendingClaims.class, it -> it.of(notice)).getFirst();
+    }
+
+    @Test
+    void partsThatComeThroughADistributorCountTowardsTheirMakersOrder() {
+        TestOrganisation dealer = TestOrganisation.partner(works.application, "Parts trade", works.maker);
+        String party = dealer.party(works.maker);
+        long now = works.application.clock().millis();
+        works.admin(
+                Authorising.class,
+                it -> it.authorise(
+                        party,
+                        new Authorising.Scope(
+                                Set.of(Act.RECEIVE, Act.SHIP),
+                                Set.of("*"),
+                                Set.of("*"),
+                                now,
+                                now + Duration.ofDays(1).toMillis())));
+        works.admin(ShowingPartners.class, it -> it.show(works.supplierParty, Set.of(party)));
+        assertThat(works.supplier(Notifications.class, Notifications::unseen))
+                .extracting(Notification::kind)
+                .contains("part.ready");
+        order("A", 1, 5);
+        works.register(0, 0, "L-7", GOOD);
+        works.settle();
+        Selection seal = new Selection.Range(works.ref, 0, 0);
+        works.recorded(
+                works.supplier(RecordingMovements.class, it -> it.record(new ShipGoods(seal, party, TestWorks.PLACE))));
+        for (MovementCommand step : List.of(
+                new ReceiveGoods(seal, TestWorks.PLACE), new ShipGoods(seal, works.makerParty, TestWorks.PLACE))) {
+            works.recorded(dealer.as(
+                    Role.DISTRIBUTOR,
+                    () -> works.application.the(RecordingMovements.class).record(step)));
+        }
+        assertThat(works.scan(works.gate(Sampling.NOTHING), works.code(0))).isEqualTo("ACCEPT");
+        works.settle();
+        assertThat(works.admin(OrderingParts.class, OrderingParts::placed))
+                .singleElement()
+                .matches(order -> !order.isOpen());
     }
 }

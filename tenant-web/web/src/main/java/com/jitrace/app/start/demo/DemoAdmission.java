@@ -3,6 +3,8 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.governance.Admission;
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -10,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,10 +27,17 @@ class DemoAdmission {
     private final Proposals proposals;
     private final DemoAccounts accounts;
     private final Clock clock;
+    private final Databases databases;
 
     @Inject
     DemoAdmission(
-            Organisations organisations, Admission admission, Proposals proposals, DemoAccounts accounts, Clock clock) {
+            Organisations organisations,
+            Admission admission,
+            Proposals proposals,
+            DemoAccounts accounts,
+            Clock clock,
+            Databases databases) {
+        this.databases = databases;
         this.organisations = organisations;
         this.admission = admission;
         this.proposals = proposals;
@@ -41,6 +51,12 @@ class DemoAdmission {
 
     void admitPartner(OrganisationId brand, OrganisationId partner, DemoJourney.ChainWait done) {
         proposeAndApprove(() -> admission.admitPartner(brand, partner), any -> true, done);
+        List<String> party =
+                List.of(organisations.findParty(partner, brand).orElseThrow().id());
+        databases.of(brand, session -> {
+            new PartnerRows(session).setReadsCodes(party, true);
+            return true;
+        });
     }
 
     /** Signs no other proposal, because the demo may already be in use. */

@@ -97,7 +97,7 @@ public class CaptureRoutes {
                 HttpServletResponse.SC_CREATED,
                 "/events/" + EpcisCall.encoded(started.event()),
                 new DocumentWriter(Syntax.JSON, false, call.now())
-                        .asJson(querying.withId(started.event()).getLast()));
+                        .asJson(querying.justCaptured(started.event()).getLast()));
     }
 
     private Capture awaited(Capture started) {

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.web.security.IdempotentCommit;
 import jakarta.annotation.Priority;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -10,7 +12,12 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the record, or list of records, that a resource returns as JSON, and names the request's unused fields in {@code "ignored"}. */
 @Provider
@@ -21,6 +28,9 @@ public class JsonAnswers implements ContainerResponseFilter {
         Object entity = response.getEntity();
         if (entity instanceof JsonValue || !(entity instanceof Record || entity instanceof List)) {
             return;
+        }
+        if (request.getMethod().equals("POST") && hasSecret(entity)) {
+            request.setProperty(IdempotentCommit.HAS_SECRET, true);
         }
         String json = JsonBinding.JSONB.toJson(entity);
         if (entity instanceof Record
@@ -34,5 +44,27 @@ public class JsonAnswers implements ContainerResponseFilter {
                     .toString();
         }
         response.setEntity(json);
+    }
+
+    private static boolean hasSecret(@Nullable Object value) {
+        return switch (value) {
+            case SecretText secret -> true;
+            case Optional<?> optional -> optional.filter(JsonAnswers::hasSecret).isPresent();
+            case List<?> list -> list.stream().anyMatch(JsonAnswers::hasSecret);
+            case Record answer ->
+                Stream.of(answer.getClass().getRecordComponents())
+                        .anyMatch(component -> hasSecret(valueOf(component, answer)));
+            case null, default -> false;
+        };
+    }
+
+    private static @Nullable Object valueOf(RecordComponent component, Record answer) {
+        try {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return accessor.invoke(answer);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + component, e);
+        }
     }
 }

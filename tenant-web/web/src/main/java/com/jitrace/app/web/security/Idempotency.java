@@ -26,16 +26,12 @@ import java.util.regex.Pattern;
 
 /** Answers a repeated POST with the same {@code Idempotency-Key} with the first answer, without doing the work again. */
 public class Idempotency implements Filter {
-    /** Paths whose answers contain a secret that must not be shown again. */
+    /** Paths whose answers are never repeated, whether or not they have a {@code SecretText}. */
     private static final Pattern SECRET_PATHS =
             Pattern.compile(".*/(people/keys|rotations|invitations|approvals|links|applications|password-links/.*)");
 
-    /** Secrets in answers at any other path. */
-    private static final Pattern SECRET_FIELDS =
-            Pattern.compile("\"(token|invitation)\":|\\.xhtml\\?(token|key)=|\"jtk_|\"whsec_");
-
-    /** Each download of a list of codes is counted and logged, so none is answered from the store. */
-    private static final Pattern CODE_LISTS = Pattern.compile(".*/draws/[^/]+/lists");
+    /** Each download of a list of codes is counted and logged, and a till that has lost its receipt code needs a new one. */
+    private static final Pattern DONE_AGAIN = Pattern.compile(".*/(draws/[^/]+/lists|receipt-codes)");
 
     static final String HEADER = "Idempotency-Key";
     private static final Problem CONFLICT = new Problem(
@@ -70,7 +66,7 @@ public class Idempotency implements Filter {
         String key = request.getHeader(HEADER);
         if (!request.getMethod().equals("POST")
                 || key == null
-                || CODE_LISTS.matcher(path(request)).matches()) {
+                || DONE_AGAIN.matcher(path(request)).matches()) {
             chain.doFilter(request, response);
             return;
         }
@@ -144,10 +140,7 @@ public class Idempotency implements Filter {
 
     /** The answer for a repeated request, without the secret of a new key or link. */
     private static StoredAnswer withoutSecret(String path, StoredAnswer answer) {
-        boolean secret = SECRET_PATHS.matcher(path).matches()
-                || SECRET_FIELDS
-                        .matcher(new String(answer.body(), StandardCharsets.UTF_8))
-                        .find();
+        boolean secret = SECRET_PATHS.matcher(path).matches();
         return secret && answer.status() < HttpServletResponse.SC_BAD_REQUEST
                 ? new StoredAnswer(
                         answer.status(),

@@ -17,11 +17,17 @@ import java.util.Optional;
 @Provider
 @Priority(0) // response filters run in descending order, so this one sees the final answer
 public class IdempotentCommit implements ContainerResponseFilter {
+    /** A property of a request whose answer must not be stored. */
+    public static final String HAS_SECRET = IdempotentCommit.class.getName();
+
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         if (request.getProperty(Idempotency.Running.ATTRIBUTE) instanceof Idempotency.Running running) {
             switch (response.getEntity()) {
                 case null -> running.end(answer(response, ""));
+                case String text
+                when request.getProperty(HAS_SECRET) != null ->
+                    running.end(answer(response, "").withoutBody());
                 case JsonValue json -> running.end(answer(response, json.toString()));
                 case String text -> running.end(answer(response, text));
                 // not known before it is written, so the servlet filter stores it

@@ -90,6 +90,15 @@ class ForeignReturnsIT {
     }
 
     @Test
+    void aRouteNeedsTheCodesToo() {
+        Body returns = Body.of("act", "return");
+        Rivals.byRoute(SHOP, "tables-in", returns, "text/csv", "code,region\n" + bags.ref() + "/0," + REGION);
+        assertThat(bags.state(0)).isEqualTo("SOLD");
+        Rivals.byRoute(SHOP, "tables-in", returns, "text/csv", "code,region\n" + bags.code(0) + "," + REGION);
+        assertThat(alerts()).hasSize(1);
+    }
+
+    @Test
     void aReceiptCodeNeedsTheHiddenCodeAlsoAfterFurtherSales() {
         SHOP.record("returns", Body.codes(bags.code(0)).in(REGION));
         SHOP.record("sales", numbers(0, 0));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -126,8 +127,19 @@ class TagsIT {
         BRAND.admin.send("DELETE", "tags/" + job).expect(204);
         assertThat(opened(tag.tap())).isEqualTo("MATCH history.quiet");
         assertThat(BRAND.user.list("tags"))
-                .filteredOn(row -> row.getBoolean("withdrawn"))
+                .filteredOn(row -> row.getBoolean("withdrawn") && row.toString().contains(wine.ref()))
                 .map(row -> row.getInt("tapped"))
                 .containsExactly(1);
+    }
+
+    @Test
+    void aWithdrawalBeatsAWiderOlderFileButNotALaterOne() {
+        Supplier<String> replacement = () -> BRAND.approve(
+                BRAND.user.post("tags", wine.items(0, 0)).expect(202).object().getString("approval"));
+        BRAND.admin.send("DELETE", "tags/" + replacement.get()).expect(204);
+        assertThat(opened(tag.tap())).isEqualTo("MATCH history.quiet");
+        assertThat(opened(new SimulatedTag(rows.getLast(), 2).tap())).contains("tag.fresh");
+        assertThat(replacement.get()).isNotEmpty();
+        assertThat(opened(tag.tap())).contains("tag.fresh");
     }
 }

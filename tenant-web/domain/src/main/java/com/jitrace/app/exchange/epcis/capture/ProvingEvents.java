@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -26,15 +27,18 @@ public class ProvingEvents {
 
     private final UnitOfWork unitOfWork;
     private final ChainGateway chain;
+    private final Team team;
 
     @Inject
-    ProvingEvents(UnitOfWork unitOfWork, ChainGateway chain) {
+    ProvingEvents(UnitOfWork unitOfWork, ChainGateway chain, Team team) {
+        this.team = team;
         this.unitOfWork = unitOfWork;
         this.chain = chain;
     }
 
     /** One proof for the event, and one for its error declaration, in the form of docs/spec/epcis.md. */
     public List<JsonObject> proofs(String eventId) {
+        team.leader();
         return unitOfWork.inOwnDatabase(session -> new EventStore(session).withId(eventId)).stream()
                 .map(event -> event.leaf() == 0 ? ofCaptured(event) : withEntry(JsonFactory.object(), event.leaf()))
                 .map(JsonObjectBuilder::build)

@@ -86,6 +86,12 @@ public class QueryingEvents {
 
     /** The stored event with this id and its error declaration, without waiting for older records. */
     public List<DocumentWriter.Dated> withId(String eventId) {
+        team.leader();
+        return justCaptured(eventId);
+    }
+
+    /** The same for the answer to the capture that has brought this event, which needs no administrator. */
+    public List<DocumentWriter.Dated> justCaptured(String eventId) {
         return unitOfWork.inOwnDatabase(session -> new EventStore(session).withId(eventId)).stream()
                 .map(EventStore.Row::dated)
                 .toList();

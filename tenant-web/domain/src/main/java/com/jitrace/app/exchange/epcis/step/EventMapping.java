@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
+
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
@@ -86,7 +87,7 @@ record EventMapping(int place, EpcisEvent event, Context context) {
                         .filter(sscc -> !sscc.isEmpty())
                         .toList(),
                 submission,
-                context.directory().place(event),
+                context.directory().place(event, brands(links)),
                 context.now(),
                 DespatchAdvice.NONE,
                 "",
@@ -126,10 +127,18 @@ record EventMapping(int place, EpcisEvent event, Context context) {
                 case OBSERVE -> Optional.of(event.packStep());
                 default -> Optional.of(parent);
             };
-            other.map(target -> step(kind, named, target))
+            other.map(target -> step(kind, named, target, brands))
                     .filter(step -> isPossible(step, named))
                     .ifPresent(step -> add(step, named, all));
         }
+    }
+
+    private Set<OrganisationId> brands(List<String> links) {
+        Set<OrganisationId> ofItems = links.stream()
+                .flatMap(link -> item(link).stream())
+                .map(IssuedItem::brand)
+                .collect(Collectors.toSet());
+        return ofItems.isEmpty() ? context.directory().brands() : ofItems;
     }
 
     private String parent(Act kind) {
@@ -180,14 +189,14 @@ record EventMapping(int place, EpcisEvent event, Context context) {
         return Optional.empty();
     }
 
-    private EventStep step(Act kind, DocumentUnits.Contents named, String other) {
+    private EventStep step(Act kind, DocumentUnits.Contents named, String other, Set<OrganisationId> brands) {
         return new EventStep(
                 place,
                 kind,
                 named.items().stream().map(item -> item.code().value()).toList(),
                 List.copyOf(named.units()),
                 other,
-                context.directory().place(event),
+                context.directory().place(event, brands),
                 event.time(),
                 kind == Act.SHIP ? DespatchAdvice.of(number("po"), number("desadv")) : DespatchAdvice.NONE,
                 kind == Act.RELEASE ? event.masterData("itemExpirationDate") : "",

@@ -57,7 +57,7 @@ class MappingContexts {
         Map<String, Boolean> routes = new HashMap<>();
         return new EventMapping.Context(
                 plan,
-                new TradeDirectory(databases, organisations, self),
+                new TradeDirectory(databases, organisations, partners, self),
                 new DocumentUnits(unit -> contents(self, unit, plan, opened)),
                 code -> items.computeIfAbsent(
                         code, unknown -> codeLookup.locate(unknown).filter(item -> worksFor(self, item))),

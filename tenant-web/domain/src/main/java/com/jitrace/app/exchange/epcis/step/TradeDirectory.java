@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -23,16 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The GTINs and GLNs that an organisation knows through its brands. */
+/** The GTINs and GLNs that an organisation knows through its brands. A brand's sites count only for its goods, and what other partners say of themselves never does. */
 final class TradeDirectory {
     /** @param ownParty as which the organisation acts for it */
     private record BrandSites(String brandParty, String ownParty, Map<String, List<Site>> byGln) {
-        /** What the brand lists goes before what partners say of themselves. */
         Set<String> parties(String gln) {
-            List<Site> sites = byGln.getOrDefault(gln, List.of());
-            boolean listed = sites.stream().anyMatch(Site::editable);
-            return sites.stream()
-                    .filter(site -> site.editable() || !listed)
+            return byGln.getOrDefault(gln, List.of()).stream()
                     .map(site -> site.party().isEmpty() ? brandParty : site.party())
                     .collect(Collectors.toSet());
         }
@@ -42,12 +39,12 @@ final class TradeDirectory {
     private final Map<String, Site> ownSites = new HashMap<>();
     private final Map<OrganisationId, BrandSites> brands = new HashMap<>();
 
-    TradeDirectory(Databases databases, Organisations organisations, OrganisationId self) {
-        Function<Session, List<Site>> withGln =
-                session -> new SiteRows(session).where(Sql.of("closed = 0 AND gln <> ''"), Integer.MAX_VALUE);
+    TradeDirectory(Databases databases, Organisations organisations, Partners partners, OrganisationId self) {
+        Function<Session, List<Site>> withGln = session ->
+                new SiteRows(session).where(Sql.of("closed = 0 AND copied = 0 AND gln <> ''"), Integer.MAX_VALUE);
         for (Party party : organisations.parties(self)) {
             OrganisationId brand = party.tenant();
-            List<Site> sites = databases.read(brand, withGln);
+            List<Site> sites = partners.lasts(party) ? databases.read(brand, withGln) : List.of();
             gtins.addAll(databases.read(brand, Sql.of("SELECT gtin FROM product")::texts));
             brands.put(
                     brand,
@@ -55,13 +52,14 @@ final class TradeDirectory {
                             organisations.brandParty(brand),
                             party.id(),
                             sites.stream().collect(Collectors.groupingBy(Site::gln))));
-            sites.stream()
-                    .filter(site -> site.party().equals(party.id()))
-                    .forEach(site -> ownSites.put(site.gln(), site));
         }
         databases.read(self, withGln).stream()
                 .filter(site -> site.party().isEmpty())
                 .forEach(site -> ownSites.put(site.gln(), site));
+    }
+
+    Set<OrganisationId> brands() {
+        return brands.keySet();
     }
 
     boolean hasProduct(String gtin) {
@@ -74,15 +72,29 @@ final class TradeDirectory {
     }
 
     /** Where it happened: at the read point, else at the business location. */
-    Optional<PlaceInput> place(EpcisEvent event) {
-        return place(event.word("readPoint/id")).or(() -> place(event.word("bizLocation/id")));
+    Optional<PlaceInput> place(EpcisEvent event, Set<OrganisationId> brandsOfGoods) {
+        return place(event.word("readPoint/id"), brandsOfGoods)
+                .or(() -> place(event.word("bizLocation/id"), brandsOfGoods));
     }
 
-    private Optional<PlaceInput> place(String uri) {
+    private Optional<PlaceInput> place(String uri, Set<OrganisationId> brandsOfGoods) {
         return uri.startsWith(EpcisEvent.REGION_URN)
                 ? Regions.code(uri.substring(EpcisEvent.REGION_URN.length()))
                         .flatMap(region -> PlaceInput.read(region, ""))
-                : Optional.ofNullable(ownSites.get(gln(uri))).map(PlaceInput::of);
+                : Optional.ofNullable(ownSites.get(gln(uri)))
+                        .map(PlaceInput::of)
+                        .or(() -> listedByEach(gln(uri), brandsOfGoods));
+    }
+
+    private Optional<PlaceInput> listedByEach(String gln, Set<OrganisationId> brandsOfGoods) {
+        List<Optional<PlaceInput>> places = brandsOfGoods.stream()
+                .map(brand -> Objects.requireNonNull(brands.get(brand)).byGln().getOrDefault(gln, List.of()).stream()
+                        .filter(site -> site.party().equals(ownParty(brand)))
+                        .findFirst()
+                        .map(PlaceInput::of))
+                .distinct()
+                .toList();
+        return places.size() == 1 ? places.getFirst() : Optional.empty();
     }
 
     /** Whether the event tells of a step of another party, as the events in a despatch advice do. */

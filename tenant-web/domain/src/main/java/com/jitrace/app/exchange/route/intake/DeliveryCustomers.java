@@ -3,7 +3,6 @@ package com.jitrace.app.exchange.route.intake;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Spelling;
@@ -11,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the partner that another system's customer is, by GLN, by name, or by the route's list of customer numbers. */
 @ApplicationScoped
@@ -26,27 +26,29 @@ class DeliveryCustomers {
         this.user = user;
     }
 
-    /** The partner's party for this brand's goods: the first that one of the names means beyond doubt. */
+    /** The partner's party for this brand's goods: the one in the route's list, or else the only one that the names mean. */
     Optional<String> party(Route route, List<String> names, OrganisationId brand) {
         List<Partners.Addressee> receivers = partners.receivers(user.required().organisation(), brand);
-        List<Site> known = sites.all(brand);
-        return names.stream()
-                .filter(name -> !name.isBlank())
-                .map(name -> route.translate("partners", name))
-                .map(name -> receivers.stream()
-                        .filter(receiver -> isCalled(receiver, name, known))
-                        .toList())
-                .filter(found -> found.size() == 1)
-                .map(found -> found.getFirst().party())
-                .findFirst();
+        List<String> given = names.stream().filter(name -> !name.isBlank()).toList();
+        List<String> listed = given.stream()
+                .flatMap(name -> Stream.of(route.translate("partners", name)).filter(other -> !other.equals(name)))
+                .toList();
+        List<String> meant = (listed.isEmpty() ? given : listed)
+                .stream()
+                        .map(name -> called(name, receivers, brand))
+                        .filter(found -> found.size() == 1)
+                        .map(List::getFirst)
+                        .distinct()
+                        .toList();
+        return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
     }
 
-    private static boolean isCalled(Partners.Addressee receiver, String name, List<Site> known) {
-        return receiver.party().equals(name)
-                || Spelling.fold(receiver.name()).equals(Spelling.fold(name))
-                || (name.matches("[0-9]{13}")
-                        && known.stream()
-                                .anyMatch(site ->
-                                        site.gln().equals(name) && site.party().equals(receiver.party())));
+    private List<String> called(String name, List<Partners.Addressee> receivers, OrganisationId brand) {
+        String party = name.matches("[0-9]{13}") ? sites.partnerAt(brand, name).orElse(name) : name;
+        return receivers.stream()
+                .filter(receiver -> receiver.party().equals(party)
+                        || Spelling.fold(receiver.name()).equals(Spelling.fold(name)))
+                .map(Partners.Addressee::party)
+                .toList();
     }
 }

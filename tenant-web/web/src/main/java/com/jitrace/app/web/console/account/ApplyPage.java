@@ -54,6 +54,10 @@ public class ApplyPage {
         this.shell = shell;
     }
 
+    public boolean isPartner() {
+        return applying.isByPartner();
+    }
+
     public boolean isChainClosed() {
         return chain.isClosed();
     }
@@ -68,8 +72,9 @@ public class ApplyPage {
             mark("mail.address-bad");
             return null;
         }
-        Applying.Outcome outcome = applying.apply(
-                new BrandRequest(legalName, displayName, DomainName.in(domain), prefixes, contact, login, codes), to);
+        BrandRequest wish =
+                new BrandRequest(legalName, displayName, DomainName.in(domain), prefixes, contact, login, codes);
+        Applying.Outcome outcome = isPartner() ? applying.applyAsPartner(wish, to) : applying.apply(wish, to);
         if (outcome instanceof Applying.Applied applied) {
             return shell.go("application", "application.keep") + "&key=" + applied.key();
         }

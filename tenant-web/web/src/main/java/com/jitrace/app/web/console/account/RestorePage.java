@@ -79,7 +79,7 @@ public class RestorePage implements WorkWaiting {
         SignedIn who = user.required();
         List<String> all = new ArrayList<>();
         if (who.has(Role.BRAND_ADMIN)) {
-            all.addAll(List.of("recalls", "codes", "settings", "owners"));
+            all.addAll(List.of("recalls", "codes", "tags", "code-access", "settings", "owners"));
         }
         if (isAdministrator()) {
             all.addAll(List.of("people", who.has(Role.OPERATOR) ? "customers" : "partners", "links"));

@@ -41,7 +41,7 @@ public class FirstSteps {
                 all.add(new FirstStep(
                         "partner",
                         names.parties().size() > names.ownParties().size(),
-                        "/console/partners.xhtml?open=invite"));
+                        "/console/partners.xhtml?open=admit"));
             }
             steps = all.stream().allMatch(FirstStep::done) ? List.of() : all;
         }

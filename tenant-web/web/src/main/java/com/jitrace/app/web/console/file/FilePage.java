@@ -5,7 +5,6 @@ import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.PlaceOption;
-import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportOutcome;
@@ -112,7 +111,7 @@ public class FilePage {
             case CatalogueImporter.KIND -> "products";
             case MovementImporter.KIND -> shell.goodsPage();
             case LineImporter.KIND -> "pack";
-            case PartnerImporter.KIND -> "tiers";
+
             case RecordImporter.KIND -> "partrecords";
             case WasteImporter.KIND -> "printing";
             case "" -> "home";

@@ -40,7 +40,7 @@ public class GoodsChoices {
     public List<String> rowActs() {
         return Stream.of("ship", "receive", "sell", "release", "pack")
                 .filter(act -> !act.equals("ship") || !addressees().isEmpty())
-                .filter(act -> !act.equals("release") || home.isBrand())
+                .filter(act -> !act.equals("release") || home.isReleasing())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
@@ -22,6 +23,8 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,8 +88,16 @@ public class GoodsPage {
 
     /** The row of a new order may have more items than one record takes. */
     private @Nullable String release() {
-        if (!here.text("release-lot").isEmpty()) {
-            return submit("release", where -> new ReleaseGoods(contents(), here.text("release-lot"), where));
+        String expires = here.text("release-expires");
+        if (!(here.text("release-lot") + expires).isEmpty()) {
+            LotDays days;
+            try {
+                days = new LotDays(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
+            } catch (DateTimeParseException unreadable) {
+                return shell.refuse(shell.say("lots.day-bad", expires));
+            }
+            return submit(
+                    "release", where -> new ReleaseGoods(contents(), named(here.text("release-lot")), days, where));
         }
         if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
             return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));

@@ -49,7 +49,7 @@ public class MovementSubmitter {
         Recorded recorded = movements.record(command.apply(place.where()), PackInputs.sent(act));
         if (act.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
             offered = SHIP_WHOLE;
-        } else if (act.equals("pack") && home.isBrand() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
+        } else if (act.equals("pack") && home.isReleasing() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
             offered = RELEASE_AND_PACK;
         }
         return outcome.tell(here.page(), act, recorded);

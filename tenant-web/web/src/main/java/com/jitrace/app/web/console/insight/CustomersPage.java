@@ -23,11 +23,13 @@ public class CustomersPage {
         this.gates = gates;
     }
 
-    public List<ListingRights.Right> rights() {
+    public List<ListingRights.Right> rights(String party) {
         if (rights == null) {
             rights = listing.all();
         }
-        return rights;
+        return rights.stream()
+                .filter(right -> right.authorisation().toParty().equals(party))
+                .toList();
     }
 
     public List<ReadingGateAnswers.GateAnswer> answers() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
+import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
@@ -20,9 +21,11 @@ public class HomePage {
     private final OpenTasks tasks;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
+    private final OwnTrade trade;
 
     @Inject
-    HomePage(CurrentUser user, Notifications notifications, Shell shell, OpenTasks tasks) {
+    HomePage(CurrentUser user, Notifications notifications, Shell shell, OpenTasks tasks, OwnTrade trade) {
+        this.trade = trade;
         this.user = user;
         this.notifications = notifications;
         this.shell = shell;
@@ -33,6 +36,11 @@ public class HomePage {
         return user.who()
                 .map(who -> who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN))
                 .orElse(false);
+    }
+
+    /** A brand, or a contract manufacturer. */
+    public boolean isReleasing() {
+        return isBrand() || trade.profile().releases();
     }
 
     public boolean isMovingGoods() {

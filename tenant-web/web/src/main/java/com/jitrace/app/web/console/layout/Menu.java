@@ -54,7 +54,9 @@ final class Menu {
         return switch (page) {
             case "orders" -> trade.orders();
             case "sell" -> trade.shop();
-            case "tiers" -> who.has(Role.BRAND_ADMIN) || trade.admits();
+            case "brands" -> trade.forBrands();
+            case "pack" -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) || trade.releases();
+            case "partners" -> who.has(Role.BRAND_ADMIN) || trade.admits();
             default -> trade.parts() || !brandOrShop || !isForParts(page);
         };
     }
@@ -90,7 +92,7 @@ final class Menu {
                                 "receive",
                                 "aside",
                                 "assemble"),
-                        new Section("partners", "people", "partners", "tiers"),
+                        new Section("partners", "people", "partners", "brands"),
                         new Section(
                                 "alerts",
                                 "bell",
@@ -110,13 +112,14 @@ final class Menu {
                                 "truck",
                                 "goods",
                                 "units",
+                                "pack",
                                 "incoming",
                                 "despatches",
                                 "sites",
                                 "sell",
                                 "orders",
                                 "trace"),
-                        new Section("brands", "people", "brands", "tiers", "service", "printing"),
+                        new Section("brands", "people", "brands", "partners", "service", "printing"),
                         new Section("questions", "say", "questions"));
             case SUPPLIER ->
                 List.of(

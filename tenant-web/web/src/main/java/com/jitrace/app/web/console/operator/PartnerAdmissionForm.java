@@ -57,7 +57,8 @@ public class PartnerAdmissionForm {
 
     public @Nullable String admit() {
         Optional<OrganisationId> to = OrganisationsPage.chosen(organisations.brands(), brand);
-        Optional<OrganisationId> who = OrganisationsPage.chosen(organisations.partners(), partner);
+        Optional<OrganisationId> who = OrganisationsPage.chosen(organisations.partners(), partner)
+                .or(() -> OrganisationsPage.chosen(organisations.brands(), partner));
         if (to.isEmpty() || who.isEmpty()) {
             return shell.refuse(shell.say("organisations.choose-both"));
         }

@@ -1,10 +1,13 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.governance.InvitingPartners;
+import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.Patron;
 import com.jitrace.app.governance.tier.Patrons;
 import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -12,6 +15,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Admits partners one by one. */
@@ -32,9 +36,16 @@ public class AdmissionForm {
     private int days = PartnerForm.USUAL_DAYS;
     private boolean admits;
     private @Nullable List<Patron> all;
+    private final InvitingPartners inviting;
 
     @Inject
-    AdmissionForm(Patrons patrons, AdmittingPartners admitting, ListMessages messages, Shell shell) {
+    AdmissionForm(
+            Patrons patrons,
+            AdmittingPartners admitting,
+            ListMessages messages,
+            Shell shell,
+            InvitingPartners inviting) {
+        this.inviting = inviting;
         this.patrons = patrons;
         this.admitting = admitting;
         this.messages = messages;
@@ -61,13 +72,36 @@ public class AdmissionForm {
     }
 
     public @Nullable String admit() {
+        if (patrons().isEmpty()) {
+            return askOperators();
+        }
         return switch (admitting.admit(under, new PartnerForm(name, login, reference, kind, places, days, admits))) {
             case AdmittingPartners.NotAdmitted not -> messages.refuse(not.faults());
             case AdmittingPartners.Admitted admitted ->
                 admitted.token().isPresent()
                         ? show(admitted.token().get())
-                        : shell.go("tiers", "tiers.admitted", admitted.name());
+                        : shell.go("partners", "tiers.admitted", admitted.name());
         };
+    }
+
+    /** Before rules 3, and for an administrator from an identity provider, only the operators can admit. */
+    private @Nullable String askOperators() {
+        Set<Role> roles = Preset.named(kind).orElse(Preset.DISTRIBUTOR).roles();
+        return switch (reference.isBlank()
+                ? inviting.inviteNew(name.strip(), login.strip(), InvitingPartners.Trade.of(roles))
+                : inviting.inviteKnown(reference.strip())) {
+            case InvitingPartners.Invited invited -> show(invited.token());
+            case InvitingPartners.Asked asked -> shell.go("partners", "partners.asked", asked.name());
+            case InvitingPartners.NotInvited not -> shell.refuse(shell.say(not.code()));
+        };
+    }
+
+    /** The partners that wait for the operators. */
+    public List<String> requests() {
+        return inviting.requests().stream()
+                .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
+                .map(one -> one.partner() + ": " + shell.say("partners.request." + one.state()))
+                .toList();
     }
 
     public @Nullable String renew(String party) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.organisation.partner.Partners;
@@ -12,6 +13,7 @@ import jakarta.inject.Named;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the form for an authorisation offers: partners, acts, products and countries. */
@@ -19,7 +21,19 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnerChoices {
     private static final List<String> ACTS = List.of(
-            "receive", "ship", "sell", "return", "commission", "pack", "unpack", "correct", "observe", "authorise");
+            "receive",
+            "ship",
+            "sell",
+            "return",
+            "release",
+            "commission",
+            "assemble",
+            "disassemble",
+            "pack",
+            "unpack",
+            "correct",
+            "observe",
+            "authorise");
 
     private final Partners partners;
     private final ProductList catalogue;
@@ -44,6 +58,12 @@ public class PartnerChoices {
                     .toList();
         }
         return all;
+    }
+
+    public List<Choice> presets() {
+        return Stream.of(Preset.values())
+                .map(one -> new Choice(one.toString(), shell.say("tiers.kind." + one)))
+                .toList();
     }
 
     public List<Choice> actChoices() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.consumer.service.AppointingWorkshops;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.governance.tier.Preset;
@@ -40,9 +41,12 @@ public class PartnersPage {
     private String preset = "";
     private String from = "";
     private int days = 365;
+    private final AppointingWorkshops workshops;
 
     @Inject
-    PartnersPage(Authorising authorising, Shell shell, Clock clock, PartnerChoices choices) {
+    PartnersPage(
+            Authorising authorising, Shell shell, Clock clock, PartnerChoices choices, AppointingWorkshops workshops) {
+        this.workshops = workshops;
         this.authorising = authorising;
         this.shell = shell;
         this.clock = clock;
@@ -90,7 +94,10 @@ public class PartnersPage {
                         where.codes().isEmpty() ? Set.of("*") : where.codes(),
                         begin.get(),
                         begin.get() + Duration.ofDays(days).toMillis()));
-        return shell.go("partners", "partners.authorised");
+        if (preset.equals(Preset.WORKSHOP.name())) {
+            workshops.appoint(partner);
+        }
+        return shell.go("partners?partner=" + partner, "partners.authorised");
     }
 
     private Optional<Long> begin() {

@@ -2,7 +2,6 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.EndingPartnerships;
 import com.jitrace.app.governance.tier.ListingTiers;
-import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PartnershipEndForm {
     private final EndingPartnerships ending;
-    private final KnownNames names;
+
     private final MovementOutcome outcome;
     private final Here here;
     private final Shell shell;
@@ -27,9 +26,9 @@ public class PartnershipEndForm {
     private @Nullable List<ListingTiers.TierRow> concerned;
 
     @Inject
-    PartnershipEndForm(EndingPartnerships ending, KnownNames names, MovementOutcome outcome, Here here, Shell shell) {
+    PartnershipEndForm(EndingPartnerships ending, MovementOutcome outcome, Here here, Shell shell) {
         this.ending = ending;
-        this.names = names;
+
         this.outcome = outcome;
         this.here = here;
         this.shell = shell;
@@ -59,13 +58,14 @@ public class PartnershipEndForm {
     }
 
     public String ownParty() {
-        return names.ownParties().getFirst();
+        return ending.ownParty(here.text("partner"));
     }
 
     /** Those of the partners that can take the stock over. */
     public List<ListingTiers.TierRow> receivers(List<ListingTiers.TierRow> all) {
         return all.stream()
-                .filter(row -> row.isAuthorised() && !concerned().contains(row))
+                .filter(row ->
+                        row.ofOwnBrand() && row.isAuthorised() && !concerned().contains(row))
                 .toList();
     }
 
@@ -73,7 +73,7 @@ public class PartnershipEndForm {
         if (concerned().isEmpty() || !concerned().getFirst().name().equalsIgnoreCase(typed.strip())) {
             return shell.refuseAt("typed", shell.say("tiers.not-confirmed"));
         }
-        return outcome.tell("tiers", "end", ending.end(here.text("partner"), to));
+        return outcome.tell("partners", "end", ending.end(here.text("partner"), to));
     }
 
     public String getTyped() {

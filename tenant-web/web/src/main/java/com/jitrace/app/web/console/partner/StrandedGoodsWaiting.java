@@ -25,6 +25,8 @@ class StrandedGoodsWaiting implements WorkWaiting {
     @Override
     public List<Todo> forPerson(SignedIn who) {
         long items = who.has(Role.BRAND_ADMIN) ? tiers.strandedItems() : 0;
-        return items == 0 ? List.of() : List.of(new Todo(shell.say("tiers.stranded", items), "/console/tiers.xhtml"));
+        return items == 0
+                ? List.of()
+                : List.of(new Todo(shell.say("tiers.stranded", items), "/console/partners.xhtml"));
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.web.console.insight.Phrases;
@@ -23,9 +25,11 @@ public class TiersPage {
     private final Here here;
     private final Shell shell;
     private @Nullable List<ListingTiers.TierRow> all;
+    private final CurrentUser user;
 
     @Inject
-    TiersPage(ListingTiers tiers, Phrases phrases, Here here, Shell shell) {
+    TiersPage(ListingTiers tiers, Phrases phrases, Here here, Shell shell, CurrentUser user) {
+        this.user = user;
         this.tiers = tiers;
         this.phrases = phrases;
         this.here = here;
@@ -74,5 +78,16 @@ public class TiersPage {
     /** Whether anybody can read a question to this partner. */
     public boolean hasJoined(String party) {
         return tiers.hasJoined(party);
+    }
+
+    public boolean isBrand() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    /** The partner in the address, if it is one of the brand's own. */
+    public List<ListingTiers.TierRow> opened() {
+        return all().stream()
+                .filter(row -> row.ofOwnBrand() && row.party().equals(here.text("partner")))
+                .toList();
     }
 }

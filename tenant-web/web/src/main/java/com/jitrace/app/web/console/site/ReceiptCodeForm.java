@@ -34,7 +34,7 @@ public class ReceiptCodeForm {
         code = "";
         switch (issuing.issue(scanned, hiddenCode)) {
             case OwnerAnswer.Granted<IssuingReceiptCodes.ReceiptCode> issued ->
-                pictures = List.of(QrPicture.of(issued.value().url()));
+                pictures = List.of(QrPicture.of(issued.value().url().reveal()));
             case OwnerAnswer.Refused<IssuingReceiptCodes.ReceiptCode> refused -> {
                 shell.refuse(shell.say("m.refused." + refused.reason()));
                 if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED

@@ -2,25 +2,25 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.supply.part.Supplying;
 import com.jitrace.app.web.console.goods.AdviceForm;
+import com.jitrace.app.web.console.goods.GoodsChoices;
 import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a supplier ship registered parts to their manufacturer. */
+/** Lets a supplier ship registered parts to their manufacturer, or to a partner that it may see. */
 @Named
 @RequestScoped
 public class ShipPartsForm {
     private final DrawnRangeForm parts;
-    private final SuppliesPage supplies;
+    private final GoodsChoices choices;
     private final RecordingMovements movements;
     private final MovementOutcome outcome;
     private final Shell shell;
@@ -30,35 +30,33 @@ public class ShipPartsForm {
     @Inject
     ShipPartsForm(
             DrawnRangeForm parts,
-            SuppliesPage supplies,
+            GoodsChoices choices,
             RecordingMovements movements,
             MovementOutcome outcome,
             Shell shell) {
         this.parts = parts;
-        this.supplies = supplies;
+        this.choices = choices;
         this.movements = movements;
         this.outcome = outcome;
         this.shell = shell;
     }
 
-    public List<SelectItem> manufacturers() {
-        return supplies.offers().stream()
-                .collect(Collectors.toMap(
-                        Supplying.Offer::addressee, Supplying.Offer::manufacturer, (a, b) -> a, java.util.TreeMap::new))
-                .entrySet()
-                .stream()
-                .map(one -> new SelectItem(one.getKey(), one.getValue()))
-                .toList();
+    public List<SelectItem> addressees() {
+        List<SelectItem> all = new ArrayList<>();
+        if (choices.addressees().size() > 1) {
+            all.add(new SelectItem("", shell.say("console.choose")));
+        }
+        choices.addressees().forEach(one -> all.add(new SelectItem(one.party(), one.name())));
+        return all;
     }
 
     public @Nullable String ship() {
         if (!parts.isReady()) {
             return null;
         }
-        Optional<SelectItem> known = manufacturers().stream()
-                .filter(one -> one.getValue().equals(to))
-                .findFirst();
-        return known.isEmpty()
+        Optional<SelectItem> known =
+                addressees().stream().filter(one -> one.getValue().equals(to)).findFirst();
+        return to.isEmpty() || known.isEmpty()
                 ? shell.refuse(shell.say("goods.no-addressee"))
                 : outcome.tell(
                         "supplies",

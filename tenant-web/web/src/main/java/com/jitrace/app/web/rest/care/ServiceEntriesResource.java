@@ -1,9 +1,14 @@
 package com.jitrace.app.web.rest.care;
 
+import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.WritingServiceBooks;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.assembly.PartSwap;
+import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,10 +16,12 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** What a brand and its workshops write into service books. */
 @Path("service-entries")
@@ -31,6 +38,16 @@ public class ServiceEntriesResource {
             String words) {}
 
     public record ServiceWithdrawal(String code, String id) {}
+
+    public record PartReplacement(
+            @Schema(description = "Of the sold item") String code, String oldPart, String newPart) {}
+
+    public record PartReplaced(
+            @Schema(description = "What becomes of the item's recall")
+            PartSwap.RecallAfterSwap recall) {}
+
+    @Inject
+    private ReplacingParts replacing;
 
     @Inject
     private WritingServiceBooks books;
@@ -51,6 +68,22 @@ public class ServiceEntriesResource {
     @Operation(operationId = "withdrawServiceEntry", summary = "Withdraw a service entry")
     public void withdraw(ServiceWithdrawal request) {
         CareAnswers.requireDone(books.withdraw(request.code(), request.id()));
+    }
+
+    @POST
+    @Path("replacements")
+    @Consumes("application/json")
+    @Operation(
+            operationId = "replacePart",
+            summary = "Replace a part of a sold item",
+            description = "A workshop then receives the old part like a shipment.")
+    @APIResponseSchema(value = PartReplaced.class, responseCode = "200")
+    public Response replace(PartReplacement request) {
+        return switch (replacing.replace(request.code(), request.oldPart(), request.newPart())) {
+            case SwappingParts.Swapped swapped ->
+                Response.ok(new PartReplaced(swapped.recall())).build();
+            case SwappingParts.NotSwapped not -> Answers.recorded(new Recorded.NotRecorded(not.refusals()));
+        };
     }
 
     private static LocalDate day(String written) {

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.IssuingReceiptCodes;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +32,7 @@ public class ReceiptCodesResource {
 
     public record ReceiptCodeAnswer(
             @Schema(description = "A secret for the buyer: it registers the item")
-            String url,
+            SecretText url,
 
             @Schema(description = "Like 2026-12-24T10:00:00Z")
             String expires) {}

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.FieldNames;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -81,6 +82,8 @@ final class RecordSchemas {
             property.setEnumeration(Stream.of(raw.getEnumConstants())
                     .<Object>map(one -> ((Enum<?>) one).name())
                     .toList());
+        } else if (raw == SecretText.class) {
+            property.ref(null).type(List.of(SchemaType.STRING));
         } else if (raw.isRecord()) {
             if (!raw.equals(records.get(name(raw)))) {
                 throw new IllegalStateException(raw + " is used in a body, but is not a record of the REST interface");

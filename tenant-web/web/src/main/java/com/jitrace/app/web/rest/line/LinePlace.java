@@ -30,6 +30,6 @@ public class LinePlace implements PlaceFields {
     }
 
     public ImportOptions options(LastPlaces places) {
-        return PlaceOption.of(where().or(places::ofOwnSite));
+        return PlaceOption.of(where().or(places::ofOwnSiteForAnyBrand));
     }
 }

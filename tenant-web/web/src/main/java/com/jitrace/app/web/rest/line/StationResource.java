@@ -108,7 +108,7 @@ public class StationResource {
                         request.casesPerPallet().orElse(0),
                         request.numbered().orElse(false),
                         request.lot().orElse(""),
-                        request.where().or(places::ofOwnSite))),
+                        request.where().or(places::ofOwnSiteForAnyBrand))),
                 language);
     }
 

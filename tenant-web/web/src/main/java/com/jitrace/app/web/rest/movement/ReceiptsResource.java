@@ -107,7 +107,7 @@ public class ReceiptsResource {
                 request.missing().orElse(List.of()),
                 request.observe().orElse(false),
                 request.despatch().orElse(""));
-        return switch (receiving.receive(count, request.where().or(places::ofOwnSite))) {
+        return switch (receiving.receive(count, request.where().or(places::ofOwnSiteForAnyBrand))) {
             case ReceivingGoods.Received received ->
                 received(new ReceiptAnswer(
                         received.outboxIds(), received.items(), Optional.of(received.reported()), Optional.empty()));

@@ -85,17 +85,17 @@ public class OperatorResource {
     @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
     public Response admit(@PathParam("id") String id, PartnerAdmission request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
-        Organisation partner = known(request.partner(), Organisation.Kind.PARTNER);
+        Organisation partner = known(request.partner(), Organisation.Kind.PARTNER, Organisation.Kind.BRAND);
         return admission
                 .admitPartner(brand.id(), partner.id())
                 .map(ProposalsResource::answer)
                 .orElseThrow(() -> Requests.refuse("ADMITTED", "This partner is admitted for the brand already."));
     }
 
-    private Organisation known(String id, Organisation.Kind kind) {
+    private Organisation known(String id, Organisation.Kind... kinds) {
         return organisations
                 .find(Requests.organisation(id))
-                .filter(organisation -> organisation.kind() == kind)
+                .filter(organisation -> List.of(kinds).contains(organisation.kind()))
                 .orElseThrow(Requests::notFound);
     }
 }

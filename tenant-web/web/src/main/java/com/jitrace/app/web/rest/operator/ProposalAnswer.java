@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.operator;
 
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.organisation.credential.SecretText;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,21 +32,22 @@ public record ProposalAnswer(
         @Schema(
                 description =
                         "When a brand is admitted: the token that opens its first account; it cannot be shown again")
-        Optional<String> invitation) {
+        Optional<SecretText> invitation) {
 
     static ProposalAnswer of(Proposals.View view) {
         return answer(view, Optional.empty(), Optional.empty());
     }
 
     static ProposalAnswer of(Proposals.Stands stands) {
-        return answer(stands.proposal(), Optional.empty(), stands.invitation());
+        return answer(stands.proposal(), Optional.empty(), stands.invitation().map(SecretText::new));
     }
 
     static ProposalAnswer withText(Proposals.View view, String toSign) {
         return answer(view, Optional.of(toSign), Optional.empty());
     }
 
-    private static ProposalAnswer answer(Proposals.View view, Optional<String> toSign, Optional<String> invitation) {
+    private static ProposalAnswer answer(
+            Proposals.View view, Optional<String> toSign, Optional<SecretText> invitation) {
         List<Long> submissions = view.state() == Proposal.State.SENT ? List.of(view.outboxId()) : List.of();
         return new ProposalAnswer(
                 view.id(),

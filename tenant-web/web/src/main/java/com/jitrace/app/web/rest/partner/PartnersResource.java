@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
@@ -64,7 +65,7 @@ public class PartnersResource {
 
     public record PartnerInvited(
             @Schema(description = "For a new organisation: opens its first account; it cannot be shown again")
-            Optional<String> token) {}
+            Optional<SecretText> token) {}
 
     public record PartnerAddressees(
             @Schema(description = "All the other partners that it shall see")
@@ -122,8 +123,9 @@ public class PartnersResource {
         if (outcome instanceof InvitingPartners.NotInvited not) {
             return Answers.refused("NOT_INVITED", "Nothing was done", List.of(Answers.Fault.of("partner", not.code())));
         }
-        Optional<String> token =
-                outcome instanceof InvitingPartners.Invited invited ? Optional.of(invited.token()) : Optional.empty();
+        Optional<SecretText> token = outcome instanceof InvitingPartners.Invited invited
+                ? Optional.of(new SecretText(invited.token()))
+                : Optional.empty();
         return Response.status(Response.Status.CREATED)
                 .entity(new PartnerInvited(token))
                 .build();

@@ -1,15 +1,19 @@
 package com.jitrace.app.web.rest.partner;
 
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.EndingPartnerships;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.governance.tier.SharingCodes;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
@@ -21,6 +25,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -61,7 +66,12 @@ public class TiersResource {
             long items,
 
             @Schema(description = "Whether it has an account")
-            boolean joined) {}
+            boolean joined,
+
+            PartnershipState state,
+
+            @Schema(description = "Whether its EPCIS events have the codes of its goods")
+            boolean readsCodes) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record AdmissionRequest(
@@ -73,7 +83,9 @@ public class TiersResource {
             @Schema(description = "The reference of an existing organisation")
             Optional<String> organisation,
 
-            @Schema(description = "DISTRIBUTOR, SHOP, SUPPLIER or PRINTER")
+            @Schema(
+                    description =
+                            "DISTRIBUTOR, SHOP, PRINTER, WORKSHOP, CONTRACT_MANUFACTURER, SUPPLIER, ASSEMBLER or PARTS_DISTRIBUTOR")
             String preset,
 
             @Schema(description = "Countries and regions by name or code, or only *; a distributor may leave them out")
@@ -91,11 +103,13 @@ public class TiersResource {
             String party,
 
             @Schema(description = "For a new organisation: opens its first account; it cannot be shown again")
-            Optional<String> token) {}
+            Optional<SecretText> token) {}
+
+    public record CodeAccessAsked(String approval) {}
 
     public record PartnerLink(
             @Schema(description = "Opens its first account; earlier links end")
-            String token) {}
+            SecretText token) {}
 
     public record PartnershipEnd(
             @Schema(description = "For a brand: its own party, or the partner that gets the stock")
@@ -113,6 +127,9 @@ public class TiersResource {
     @Inject
     private EndingPartnerships ending;
 
+    @Inject
+    private SharingCodes sharing;
+
     @GET
     @Operation(
             operationId = "listTiers",
@@ -128,7 +145,9 @@ public class TiersResource {
                         row.regions(),
                         row.sites(),
                         row.items(),
-                        row.joined()))
+                        row.joined(),
+                        row.state(),
+                        row.readsCodes()))
                 .toList();
     }
 
@@ -149,7 +168,10 @@ public class TiersResource {
         return switch (admitting.admit(request.under().orElse(""), form)) {
             case AdmittingPartners.Admitted admitted ->
                 Answers.accepted(
-                        new AdmissionAnswer(List.of(admitted.submission()), admitted.party(), admitted.token()),
+                        new AdmissionAnswer(
+                                List.of(admitted.submission()),
+                                admitted.party(),
+                                admitted.token().map(SecretText::new)),
                         admitted.submission());
             case AdmittingPartners.NotAdmitted not -> ListAnswer.refused(not.faults());
         };
@@ -179,7 +201,11 @@ public class TiersResource {
     @NeedsScope(Scope.PARTNERS)
     @Operation(operationId = "renewPartnerLink", summary = "Make a new link for a partner's first account")
     public PartnerLink link(@PathParam("party") String party) {
-        return admitting.renewLink(party).map(PartnerLink::new).orElseThrow(Requests::notFound);
+        return admitting
+                .renewLink(party)
+                .map(SecretText::new)
+                .map(PartnerLink::new)
+                .orElseThrow(Requests::notFound);
     }
 
     @POST
@@ -195,6 +221,34 @@ public class TiersResource {
         if (ending.concerned(party).isEmpty()) {
             throw Requests.notFound();
         }
-        return Answers.recorded(ending.end(party, request.stockTo().orElse("")));
+        Recorded ended = ending.end(party, request.stockTo().orElse(""));
+        return ended instanceof Recorded.Waiting waiting && waiting.outboxIds().isEmpty()
+                ? Response.accepted(new Submitted(List.of(), Optional.of(0), Optional.empty()))
+                        .build()
+                : Answers.recorded(ended);
+    }
+
+    @POST
+    @Path("{party}/code-access")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(
+            operationId = "askCodeAccess",
+            summary = "Let a partner read codes in EPCIS",
+            description = "Another administrator must approve it.")
+    @APIResponseSchema(value = CodeAccessAsked.class, responseCode = "202")
+    public Response share(@PathParam("party") String party) {
+        return Response.accepted(sharing.ask(party).map(CodeAccessAsked::new).orElseThrow(Requests::notFound))
+                .build();
+    }
+
+    @DELETE
+    @Path("{party}/code-access")
+    @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.PARTNERS)
+    @Operation(operationId = "endCodeAccess", summary = "Stop a partner's reading of codes")
+    public void stopSharing(@PathParam("party") String party) {
+        if (!sharing.stop(party)) {
+            throw Requests.notFound();
+        }
     }
 }

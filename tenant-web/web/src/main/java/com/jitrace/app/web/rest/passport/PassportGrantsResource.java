@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.passport;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.passport.grant.GrantingPassportAccess;
 import com.jitrace.app.passport.grant.PassportGrant;
 import com.jitrace.app.web.rest.ListAnswer;
@@ -51,8 +52,8 @@ public class PassportGrantsResource {
             boolean suspended,
 
             @Schema(description = "The access key of a new grant; it cannot be shown again")
-            Optional<String> token) {
-        static PassportGrantAnswer of(PassportGrant grant, boolean suspended, Optional<String> token) {
+            Optional<SecretText> token) {
+        static PassportGrantAnswer of(PassportGrant grant, boolean suspended, Optional<SecretText> token) {
             return new PassportGrantAnswer(
                     grant.id(),
                     grant.holder(),
@@ -86,7 +87,8 @@ public class PassportGrantsResource {
                 request.holder(), request.audience(), request.subject().orElse(""), request.days())) {
             case GrantingPassportAccess.Granted granted ->
                 Response.status(Response.Status.CREATED)
-                        .entity(PassportGrantAnswer.of(granted.grant(), false, Optional.of(granted.key())))
+                        .entity(PassportGrantAnswer.of(
+                                granted.grant(), false, Optional.of(new SecretText(granted.key()))))
                         .build();
             case GrantingPassportAccess.NotGranted not -> ListAnswer.refused(not.faults());
         };

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.KeyRequest;
 import com.jitrace.app.organisation.account.ManagingKeys;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -44,7 +45,7 @@ public class ApiKeysResource {
 
     public record NewApiKey(
             @Schema(description = "The secret; it cannot be shown again")
-            String key) {}
+            SecretText key) {}
 
     @Inject
     private ManagingKeys keys;
@@ -108,7 +109,7 @@ public class ApiKeysResource {
 
     private static Response created(String key) {
         return Response.status(Response.Status.CREATED)
-                .entity(new NewApiKey(key))
+                .entity(new NewApiKey(new SecretText(key)))
                 .build();
     }
 }

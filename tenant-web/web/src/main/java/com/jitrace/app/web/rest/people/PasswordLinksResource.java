@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.people;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.HelpingWithPasswords;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,7 +29,7 @@ public class PasswordLinksResource {
             String login,
 
             @Schema(description = "The address at which a new password is chosen; it cannot be shown again")
-            String page,
+            SecretText page,
 
             @Schema(description = "The link works only after a second operator has confirmed it")
             boolean pending) {}
@@ -78,7 +79,7 @@ public class PasswordLinksResource {
         HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) help;
         return Response.status(Response.Status.CREATED)
                 .entity(new PasswordLinkAnswer(
-                        link.login(), "/console/password.xhtml?token=" + link.token(), link.pending()))
+                        link.login(), new SecretText("/console/password.xhtml?token=" + link.token()), link.pending()))
                 .build();
     }
 }

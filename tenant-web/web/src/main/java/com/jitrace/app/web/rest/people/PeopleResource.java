@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ManagingKeys;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
@@ -61,7 +62,7 @@ public class PeopleResource {
 
     public record PersonInvited(
             @Schema(description = "Opens the account; it cannot be shown again")
-            String token) {}
+            SecretText token) {}
 
     public record PersonRoles(
             @Schema(type = SchemaType.ARRAY, implementation = Role.class)
@@ -206,7 +207,7 @@ public class PeopleResource {
         }
         return change instanceof Team.Invited invited
                 ? Response.status(Response.Status.CREATED)
-                        .entity(new PersonInvited(invited.token()))
+                        .entity(new PersonInvited(new SecretText(invited.token())))
                         .build()
                 : Response.noContent().build();
     }

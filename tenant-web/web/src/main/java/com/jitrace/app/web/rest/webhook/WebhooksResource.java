@@ -8,6 +8,7 @@ import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -54,7 +55,7 @@ public class WebhooksResource {
             String id,
 
             @Schema(description = "It cannot be shown again")
-            String secret) {}
+            SecretText secret) {}
 
     @Schema(description = "One message, or those of a time span; without either, all that are not delivered")
     public record ReplayRequest(
@@ -205,7 +206,7 @@ public class WebhooksResource {
 
     private static Response created(String id, String secret) {
         return Response.status(Response.Status.CREATED)
-                .entity(new WebhookSecret(id, secret))
+                .entity(new WebhookSecret(id, new SecretText(secret)))
                 .build();
     }
 

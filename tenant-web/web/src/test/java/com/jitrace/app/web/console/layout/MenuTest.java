@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
-    private static final OwnTrade.Profile ALL = new OwnTrade.Profile(true, true, true, true, ZoneOffset.UTC);
+    private static final OwnTrade.Profile ALL =
+            new OwnTrade.Profile(true, true, true, true, true, true, ZoneOffset.UTC);
 
     private static SignedIn with(Role... roles) {
         return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
@@ -69,9 +70,11 @@ class MenuTest {
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
         assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTrade.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
-                .contains("lots", "sites", "tiers", "recalls")
+                .contains("lots", "sites", "partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
-        assertThat(Menu.of(with(Role.CLERK), new OwnTrade.Profile(false, false, true, false, ZoneOffset.UTC)))
+        assertThat(Menu.of(
+                        with(Role.CLERK),
+                        new OwnTrade.Profile(false, false, true, false, false, false, ZoneOffset.UTC)))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
                 .doesNotContain("receive", "assemble");

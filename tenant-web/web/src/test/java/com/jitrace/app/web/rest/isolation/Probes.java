@@ -24,6 +24,7 @@ final class Probes {
     private static final String DOMAINS = "domains and logos: see BrandDomainsIT";
     private static final String CARE = "warranties, workshops, service books and news: see AfterSalesIT";
     private static final String OWN_KEY = "the own key and its requests: see OwnKeyIT";
+    private static final String RIVALS = "with a rival brand and its partners: see PartnershipsIT";
     private static final String TIERS = "partners below a brand or a distributor: see TiersIT";
     private static final String JSON = "application/json";
     private static final String PLACE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"";
@@ -109,6 +110,11 @@ final class Probes {
             Map.entry("/api/v1/packing-files", LINE),
             Map.entry("/api/v1/tags/{id}", "tags are found in the brand's own database: see TagsIT"),
             Map.entry("/api/v1/tiers", TIERS),
+            Map.entry("/api/v1/partnerships", RIVALS),
+            Map.entry("/api/v1/partnerships/{party}/acceptances", RIVALS),
+            Map.entry("/api/v1/partnerships/{party}/endings", RIVALS),
+            Map.entry("/api/v1/tiers/{party}/code-access", RIVALS),
+            Map.entry("/api/v1/service-entries/replacements", RIVALS),
             Map.entry("/api/v1/tiers/imports", TIERS),
             Map.entry("/api/v1/tiers/{party}/links", TIERS),
             Map.entry("/api/v1/tiers/{party}/endings", TIERS),

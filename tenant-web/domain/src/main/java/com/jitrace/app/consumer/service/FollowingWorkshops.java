@@ -1,0 +1,97 @@
+package com.jitrace.app.consumer.service;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.WorkshopAdmitted;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.SubmissionRefused;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Appoints a workshop with its admission and dismisses it with its partnership's end. Takes back the entry of a repair that the chain has refused. */
+@ApplicationScoped
+class FollowingWorkshops implements Subscriber {
+    private record RefusedRepair(String partyId, String words) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Notifying notifying;
+
+    @Inject
+    FollowingWorkshops(Databases databases, Organisations organisations, Notifying notifying) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.notifying = notifying;
+    }
+
+    @Override
+    public String name() {
+        return "workshops";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(WorkshopAdmitted.TYPE, PartnershipChanged.TYPE, SubmissionRefused.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        switch (event.type()) {
+            case WorkshopAdmitted.TYPE ->
+                change(
+                        brand,
+                        Sql.of(
+                                "REPLACE INTO workshop (party_id) VALUES (?)",
+                                event.as(WorkshopAdmitted.class).party()));
+            case SubmissionRefused.TYPE -> takeBack(brand, event);
+            default -> {
+                PartnershipChanged changed = event.as(PartnershipChanged.class);
+                if (changed.state() == PartnershipState.ENDED) {
+                    change(brand, Sql.of("DELETE FROM workshop WHERE party_id = ?", changed.party()));
+                }
+            }
+        }
+        return Result.DONE;
+    }
+
+    private void takeBack(OrganisationId brand, StoredEvent event) {
+        long submission = event.as(SubmissionRefused.class).submission();
+        for (RefusedRepair repair : databases.read(
+                brand,
+                session -> Sql.of("SELECT party_id, words FROM service_entry WHERE submission = ?", submission)
+                        .list(session, RefusedRepair.class))) {
+            String numbers = repair.words()
+                    .substring(repair.words().lastIndexOf(':') + 1)
+                    .strip();
+            organisations
+                    .partyById(repair.partyId())
+                    .ifPresent(workshop -> notifying.roles(
+                            workshop.organisation(),
+                            Set.of(Role.DISTRIBUTOR, Role.BRAND_USER),
+                            new StoredEvent(
+                                    event.number(),
+                                    event.type(),
+                                    brand.value() + event.key(),
+                                    event.happenedAt(),
+                                    event.data()),
+                            new NewNotification("repair.refused", numbers, "/console/service.xhtml")));
+            change(brand, Sql.of("DELETE FROM service_entry WHERE submission = ?", submission));
+        }
+    }
+
+    private void change(OrganisationId brand, Sql statement) {
+        databases.of(brand, session -> {
+            statement.execute(session);
+            return true;
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.Revoke;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps partnerships and the chain in step: a partner's first record accepts an offer, and an authorisation that arrives after the end is revoked. */
+@ApplicationScoped
+class FollowingPartnerships implements Subscriber {
+    private static final String AUTHORISE = "entry.authorise";
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Partnerships partnerships;
+    private final Outbox outbox;
+
+    @Inject
+    FollowingPartnerships(Databases databases, Organisations organisations, Partnerships partnerships, Outbox outbox) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.partnerships = partnerships;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public String name() {
+        return "partnerships";
+    }
+
+    /** Every other step needs goods, which a partner gets by one of these. */
+    @Override
+    public Set<String> types() {
+        return Set.of(
+                "entry.receive",
+                "entry.commission",
+                "entry.release",
+                "entry.return",
+                "entry.observe",
+                "entry.stock",
+                AUTHORISE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        EntryCertified entry = event.as(EntryCertified.class);
+        organisations
+                .partyById(entry.author())
+                .filter(author -> author.organisation().equals(organisation))
+                .ifPresent(author -> {
+                    partnerships.accept(author);
+                    if (event.type().equals(AUTHORISE)
+                            && organisations
+                                    .partyById(entry.to())
+                                    .map(partnerships::newestState)
+                                    .equals(Optional.of(PartnershipState.ENDED))) {
+                        revoke(author, entry.subject());
+                    }
+                });
+        return Result.DONE;
+    }
+
+    private void revoke(Party author, String authorisation) {
+        databases.of(
+                author.organisation(),
+                session -> Optional.ofNullable(session.find(CertifiedAuthorisation.class, authorisation))
+                        .filter(given -> !given.revoked())
+                        .map(given -> outbox.addAgain(
+                                session, author.organisation(), author.id(), new Revoke(authorisation))));
+    }
+}

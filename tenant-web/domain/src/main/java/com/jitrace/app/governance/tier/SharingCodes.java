@@ -1,0 +1,84 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.Decidable;
+import com.jitrace.app.organisation.approval.Question;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Lets a partner's EPCIS events have the codes of its goods. A shipment on paper would then export codes, so a second administrator approves. */
+@ApplicationScoped
+public class SharingCodes implements Decidable {
+
+    private final UnitOfWork unitOfWork;
+    private final TwoPersons twoPersons;
+    private final SecurityLog log;
+
+    @Inject
+    SharingCodes(UnitOfWork unitOfWork, TwoPersons twoPersons, SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.twoPersons = twoPersons;
+        this.log = log;
+    }
+
+    /** Returns the id of the request; empty when the brand has no such partner. */
+    @Allowed(Role.BRAND_ADMIN)
+    public Optional<String> ask(String party) {
+        return unitOfWork.inOwnDatabase(session -> new PartnerRows(session)
+                .name(party)
+                .map(name -> twoPersons
+                        .ask(session, new Question(kind(), name, CanonicalJson.EMPTY.with("party", party)))
+                        .id()));
+    }
+
+    /** Events that the partner has already keep their codes. False when the brand has no such partner. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean stop(String party) {
+        return unitOfWork.inOwnDatabase(session -> set(session, unitOfWork.user(), party, false));
+    }
+
+    private boolean set(Session session, SignedIn who, String party, boolean reads) {
+        PartnerRows partners = new PartnerRows(session);
+        Optional<String> name = partners.name(party);
+        if (name.isPresent()) {
+            partners.setReadsCodes(List.of(party), reads);
+            log.record(
+                    session,
+                    who,
+                    reads ? SecurityEvent.Kind.CODE_ACCESS_GIVEN : SecurityEvent.Kind.CODE_ACCESS_ENDED,
+                    name.get());
+        }
+        return name.isPresent();
+    }
+
+    @Override
+    public String kind() {
+        return "partner.codes";
+    }
+
+    @Override
+    public Set<Role> deciders() {
+        return Set.of(Role.BRAND_ADMIN);
+    }
+
+    @Override
+    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+        String party = request.content().text("party");
+        set(session, decider, party, true);
+        return new Executed("partner:" + party);
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A partner's side of its partnerships: its administrator accepts an offer, declines it, or leaves. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class WorkingForBrands {
+    /** @param party its own for that brand */
+    public record Partnership(String party, String brand, PartnershipState state) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Partnerships partnerships;
+    private final Revocations revocations;
+    private final Team team;
+    private final SecurityLog log;
+
+    @Inject
+    WorkingForBrands(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Partnerships partnerships,
+            Revocations revocations,
+            Team team,
+            SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.partnerships = partnerships;
+        this.revocations = revocations;
+        this.team = team;
+        this.log = log;
+    }
+
+    /** By the brand's name. */
+    public List<Partnership> all() {
+        return parties()
+                .map(party -> new Partnership(party.id(), brandName(party), partnerships.state(party)))
+                .sorted(Comparator.comparing(Partnership::brand))
+                .toList();
+    }
+
+    /** False when it has no such partnership, or that has ended. */
+    public boolean accept(String party) {
+        return change(party, SecurityEvent.Kind.PARTNERSHIP_ACCEPTED, partnerships::accept);
+    }
+
+    /** The same for the end. Only the brand can revoke its authorisations, so its outbox does. */
+    public boolean leave(String party) {
+        return change(party, SecurityEvent.Kind.PARTNERSHIP_ENDED, own -> {
+            revocations.end(organisations.findParty(own.tenant(), own.tenant()).orElseThrow(), Set.of(own.id()));
+            partnerships.end(own, true);
+        });
+    }
+
+    private boolean change(String party, SecurityEvent.Kind kind, Consumer<Party> change) {
+        SignedIn admin = team.leader();
+        Optional<Party> own = parties()
+                .filter(one -> one.id().equals(party) && partnerships.lasts(one))
+                .findFirst();
+        own.ifPresent(change.andThen(one -> log.record(admin, kind, brandName(one))));
+        return own.isPresent();
+    }
+
+    private Stream<Party> parties() {
+        return organisations.parties(unitOfWork.user().organisation()).stream()
+                .filter(party -> !party.tenant().equals(party.organisation()));
+    }
+
+    private String brandName(Party party) {
+        return organisations.find(party.tenant()).orElseThrow().name();
+    }
+}

@@ -1,0 +1,11 @@
+package com.jitrace.app.organisation.partner;
+
+/** How far a brand and one of its partners share data. */
+public enum PartnershipState {
+    /** The partner can work for the brand, but the brand gets none of its data. */
+    OFFERED,
+    /** The partner has accepted, has recorded a step for the brand, or was created by it. */
+    ACTIVE,
+    /** Only history, notices and recalls remain. */
+    ENDED
+}

@@ -1,0 +1,161 @@
+package com.jitrace.app.organisation.partner;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Says for which brands an organisation works now. A party alone gives no access, because it stays for the history. Call it outside transactions. */
+@ApplicationScoped
+public class Partnerships {
+    private static final QueryCache.Query<Map<String, PartnershipState>> STATES = new QueryCache.Query<>("partnership");
+
+    private final Databases databases;
+    private final Ids ids;
+    private final Organisations organisations;
+    private final Accounts accounts;
+    private final QueryCache cache;
+    private final Events events;
+
+    @Inject
+    Partnerships(
+            Databases databases,
+            Ids ids,
+            Organisations organisations,
+            Accounts accounts,
+            QueryCache cache,
+            Events events) {
+        this.databases = databases;
+        this.ids = ids;
+        this.organisations = organisations;
+        this.accounts = accounts;
+        this.cache = cache;
+        this.events = events;
+    }
+
+    /** The organisation's own party, if it is a brand, and those of its partnerships that have not ended. */
+    public List<Party> lasting(OrganisationId organisation) {
+        return organisations.parties(organisation).stream().filter(this::lasts).toList();
+    }
+
+    /** The same for one brand. */
+    public Optional<Party> lasting(OrganisationId organisation, OrganisationId brand) {
+        return organisations.findParty(organisation, brand).filter(this::lasts);
+    }
+
+    public boolean lasts(Party party) {
+        return state(party) != PartnershipState.ENDED;
+    }
+
+    /** A brand's own party is always active. */
+    public PartnershipState state(Party party) {
+        return party.tenant().equals(party.organisation())
+                ? PartnershipState.ACTIVE
+                : states(List.of(party.id())).apply(party.id());
+    }
+
+    /** Without the cache, for work that follows a change which another web node may have made. */
+    public PartnershipState newestState(Party partner) {
+        return databases
+                .control(session -> stored(session, List.of(partner.id())))
+                .getOrDefault(partner.id(), PartnershipState.OFFERED);
+    }
+
+    /** Those of many partners' parties, in one query. */
+    public Function<String, PartnershipState> states(List<String> parties) {
+        Map<String, PartnershipState> stored = databases.readControl(session -> stored(session, parties));
+        return party -> stored.getOrDefault(party, PartnershipState.OFFERED);
+    }
+
+    private Map<String, PartnershipState> stored(Session session, List<String> parties) {
+        return cache.get(
+                session,
+                STATES,
+                parties,
+                () -> Sql.of("SELECT party_id, state FROM partnership WHERE party_id IN (?)", parties)
+                        .list(session, row -> Map.entry(row.getString(1), PartnershipState.valueOf(row.getString(2))))
+                        .stream()
+                        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** For a new party; repeatable. An organisation that this brand has created consents by using its invitation. */
+    void begin(Party party) {
+        if (databases.control(session -> stored(session, List.of(party.id()))).isEmpty()) {
+            boolean created = organisations.payingBrand(party.organisation()).equals(Optional.of(party.tenant()));
+            change(party, created ? PartnershipState.ACTIVE : afterOffer(party), false);
+        }
+    }
+
+    /** Makes a new offer, if this is a party of the brand whose partnership has ended. */
+    public void offerAgain(OrganisationId brand, String party) {
+        organisations
+                .partyById(Sql.ascii(party))
+                .filter(found -> found.tenant().equals(brand) && !lasts(found))
+                .ifPresent(ended -> change(ended, afterOffer(ended), false));
+    }
+
+    /** A partner without accounts has no data, and nobody who could accept. */
+    private PartnershipState afterOffer(Party party) {
+        return accounts.having(party.organisation(), Set.of(Role.values())).isEmpty()
+                ? PartnershipState.ACTIVE
+                : PartnershipState.OFFERED;
+    }
+
+    /** Changes only an offer. */
+    public void accept(Party party) {
+        boolean accepted = state(party) == PartnershipState.OFFERED
+                && databases.control(session -> {
+                    List<String> locked = Sql.of(
+                                    "SELECT state FROM partnership WHERE party_id = ? FOR UPDATE", party.id())
+                            .texts(session);
+                    return !locked.contains(PartnershipState.ENDED.name())
+                            && store(session, party, PartnershipState.ACTIVE);
+                });
+        if (accepted) {
+            publish(party, PartnershipState.ACTIVE, true);
+        }
+    }
+
+    /** The caller revokes its authorisations. */
+    public void end(Party party, boolean byPartner) {
+        if (lasts(party)) {
+            change(party, PartnershipState.ENDED, byPartner);
+        }
+    }
+
+    private void change(Party party, PartnershipState state, boolean byPartner) {
+        databases.control(session -> store(session, party, state));
+        publish(party, state, byPartner);
+    }
+
+    private static boolean store(Session control, Party party, PartnershipState state) {
+        Sql.of("REPLACE INTO partnership (party_id, state) VALUES (?, ?)", party.id(), state.name())
+                .execute(control);
+        return true;
+    }
+
+    private void publish(Party party, PartnershipState state, boolean byPartner) {
+        databases.of(party.tenant(), session -> {
+            if (state != PartnershipState.ACTIVE) {
+                new PartnerRows(session).setReadsCodes(List.of(party.id()), false);
+            }
+            events.publish(session, new PartnershipChanged(ids.next(), party.id(), state, byPartner));
+            return true;
+        });
+    }
+}

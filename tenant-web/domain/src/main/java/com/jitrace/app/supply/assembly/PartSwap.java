@@ -1,0 +1,164 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Building;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Disassemble;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/**
+ * One part out of a sold item, and another in. Its methods run in a transaction on the brand's database.
+ *
+ * @param holder the party that has the new part and gets the old one: a workshop, or the brand
+ */
+public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, String holder) {
+    private static final int PARTS_MAX = 10_000;
+
+    public enum RecallAfterSwap {
+        NONE,
+        /** The item was recalled only because of the old part. */
+        SETTLED,
+        REMAINS
+    }
+
+    Optional<Refusal> obstacle(Session session, ReadModel model) {
+        ItemState spare = model.state(session, newPart.ref(), newPart.index());
+        Run spareRun = new Run(newPart.index(), newPart.index(), spare);
+        if (new Genealogy(session)
+                .inside(oldPart.ref(), new Run.Span(oldPart.index(), oldPart.index()), item.ref(), item.index())
+                .isEmpty()) {
+            return refusal(oldPart, "repair.not-inside");
+        } else if (!spare.status().equals(ItemState.RELEASED)
+                || !spare.custodian().equals(holder)
+                || !spare.addressee().isEmpty()) {
+            return refusal(newPart, "assembly.not-here");
+        } else if (!recalls(session, model, newPart).isEmpty()) {
+            return refusal(newPart, "assembly.recalled");
+        } else if (!new BlockedParts(session, model)
+                        .held(newPart.ref(), spareRun)
+                        .isEmpty()
+                || !new BlockedContents(session, model)
+                        .among(newPart.ref(), spareRun.span())
+                        .isEmpty()) {
+            return refusal(newPart, "assembly.on-hold");
+        }
+        return fits(session) ? Optional.empty() : refusal(newPart, "repair.other-part");
+    }
+
+    /** The same part number, or one of the present bill if that no longer has the old one. */
+    private boolean fits(Session session) {
+        List<String> designed = new Bills(session)
+                .of(item.productId()).stream()
+                        .flatMap(bill -> bill.lines().stream())
+                        .map(Bill.Line::part)
+                        .toList();
+        return newPart.productId().equals(oldPart.productId())
+                || (designed.contains(newPart.productId()) && !designed.contains(oldPart.productId()));
+    }
+
+    /** The chain lifts a recall for one item only where that was recalled by its number. */
+    RecallAfterSwap recall(Session session, ReadModel model) {
+        List<RecallFlag> ofItem = recalls(session, model, item);
+        if (ofItem.isEmpty()) {
+            return RecallAfterSwap.NONE;
+        }
+        Set<String> noticesOfPart = recalls(session, model, oldPart).stream()
+                .map(RecallFlag::doc)
+                .filter(notice -> !notice.isEmpty())
+                .collect(Collectors.toSet());
+        boolean becauseOfPart = ofItem.stream()
+                .allMatch(flag -> flag.target().scope().equals("items") && noticesOfPart.contains(flag.doc()));
+        return becauseOfPart && !hasAnotherRecalledPart(session, model)
+                ? RecallAfterSwap.SETTLED
+                : RecallAfterSwap.REMAINS;
+    }
+
+    private boolean hasAnotherRecalledPart(Session session, ReadModel model) {
+        BlockedParts blocked = new BlockedParts(session, model);
+        List<PartUse> uses = new Genealogy(session).partsOf(item.ref(), item.index(), PARTS_MAX);
+        return uses.size() >= PARTS_MAX
+                || uses.stream().filter(PartUse::inside).anyMatch(use -> {
+                    String product = model.batch(session, use.ref())
+                            .map(CertifiedBatch::productId)
+                            .orElse("");
+                    Run.Span span = use.parts();
+                    return Run.within(
+                                    model.runs(session, use.ref(), span.first(), span.last()),
+                                    span.first(),
+                                    span.last())
+                            .stream()
+                            .flatMapToInt(run -> blocked.recalled(product, use.ref(), run).stream()
+                                    .map(bit -> run.first() + bit))
+                            .anyMatch(index -> !new ItemName(use.ref(), index).equals(name(oldPart)));
+                });
+    }
+
+    /** Whether a pending statement works on the same item, or uses the same new part. */
+    boolean collidesWith(Statement pending) {
+        return pending instanceof Building building
+                && (building.item().equals(name(item))
+                        || building.parts().items().equals(only(newPart)));
+    }
+
+    /** For one batch of the brand, so that the chain takes all or none. */
+    List<Statement> statements(String brand, RecallAfterSwap recall, Details details) {
+        List<Statement> all = new ArrayList<>();
+        if (!holder.equals(brand)) {
+            all.add(new Ship(goods(newPart), brand, Optional.of(holder), details));
+            all.add(new Receive(goods(newPart), details));
+        }
+        all.add(new Disassemble(name(item), new Building.Parts(only(oldPart), List.of()), details));
+        all.add(new Assemble(name(item), new Building.Parts(only(newPart), List.of()), details));
+        if (!holder.equals(brand)) {
+            all.add(new Ship(goods(oldPart), holder, details));
+        }
+        if (recall == RecallAfterSwap.SETTLED) {
+            all.add(new Lift(new Scope.OfItems(only(item)), Optional.empty(), Optional.empty()));
+        }
+        return all;
+    }
+
+    private static List<RecallFlag> recalls(Session session, ReadModel model, IssuedItem one) {
+        return model.recalls(session, one.productId(), one.ref(), one.index());
+    }
+
+    private static Optional<Refusal> refusal(IssuedItem part, String code) {
+        return Optional.of(new Refusal(part.code().value(), code));
+    }
+
+    private static ItemName name(IssuedItem one) {
+        return new ItemName(one.ref(), one.index());
+    }
+
+    static Goods goods(IssuedItem one) {
+        return new Goods.Loose(only(one));
+    }
+
+    private static List<BatchItems> only(IssuedItem one) {
+        return List.of(new BatchItems(one.ref(), Ranges.of(one.index(), one.index())));
+    }
+}

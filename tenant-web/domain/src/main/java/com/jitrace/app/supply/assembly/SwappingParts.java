@@ -1,0 +1,97 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Details;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Records a {@link PartSwap} in the brand's name, because the chain lets only the brand work on a sold item. The caller has checked the user's right. */
+@ApplicationScoped
+public class SwappingParts {
+    private static final int PENDING_ROWS_MAX = 200;
+
+    public sealed interface Outcome {}
+
+    public record Swapped(long submission, PartSwap.RecallAfterSwap recall) implements Outcome {}
+
+    public record NotSwapped(List<Refusal> refusals) implements Outcome {
+        public NotSwapped(String subject, String code) {
+            this(List.of(new Refusal(subject, code)));
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final MovementRules rules;
+    private final Projector projector;
+    private final ReadModel model;
+    private final Outbox outbox;
+
+    @Inject
+    SwappingParts(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            MovementRules rules,
+            Projector projector,
+            ReadModel model,
+            Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.rules = rules;
+        this.projector = projector;
+        this.model = model;
+        this.outbox = outbox;
+    }
+
+    /** @param alongside runs in the transaction that records it */
+    public Outcome swap(PartSwap swap, BiConsumer<Session, Swapped> alongside) {
+        OrganisationId brand = swap.item().brand();
+        Party party = organisations.findParty(brand, brand).orElseThrow();
+        projector.follow(brand);
+        List<BrandShare> shares = Stream.of(swap.item(), swap.newPart())
+                .map(one -> new BrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
+                .toList();
+        List<Refusal> ofRules = rules.firstRefusals(
+                brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
+        return unitOfWork.inDatabaseOf(brand, session -> {
+            if (outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX).stream()
+                    .flatMap(row -> row.statements().stream())
+                    .anyMatch(swap::collidesWith)) {
+                return new NotSwapped("", "repair.pending");
+            }
+            List<Refusal> refusals = swap.obstacle(session, model).map(List::of).orElse(ofRules);
+            if (!refusals.isEmpty()) {
+                return new NotSwapped(refusals);
+            }
+            PartSwap.RecallAfterSwap recall = swap.recall(session, model);
+            Swapped swapped = new Swapped(
+                    outbox.add(
+                            session,
+                            brand,
+                            party.id(),
+                            Act.ASSEMBLE.written(),
+                            unitOfWork.user(),
+                            swap.statements(party.id(), recall, Details.none().withAt(unitOfWork.now()))),
+                    recall);
+            alongside.accept(session, swapped);
+            return swapped;
+        });
+    }
+}
