@@ -4,7 +4,7 @@
 usage: place-names.py <GeoNames' cities500.txt> <CLDR's folder common> <resources folder com/jitrace/app/geo>
 
 city-names.csv.gz has "line of cities.csv.gz, from 0;inhabitants;name;name…", region-names.csv.gz "code;name;name…"
-for regions and countries.
+for regions and countries, and region-translations.csv.gz "language;code;name" where the name is not the English one.
 """
 import gzip, hashlib, re, sys, unicodedata
 from pathlib import Path
@@ -71,6 +71,17 @@ def regions():
     return [f"{code};{distinct(some)}" for code, some in names.items() if some]
 
 
+def translations():
+    english = dict(line.split(";")[:2] for line in (out / "regions.csv").read_text("utf-8").splitlines()[1:])
+    for language in sorted(LANGUAGES_EVERYWHERE - {"zh"}):
+        for folder in ("subdivisions", "main"):  # the countries of the United Kingdom are in the second
+            for one in ElementTree.parse(cldr / folder / f"{language}.xml").iter("subdivision"):
+                code, name = f"{one.get('type')[:2]}-{one.get('type')[2:]}".upper(), one.text.rstrip("¹²³").replace(";", ",")
+                if english.get(code, name) != name and not OUTDATED.fullmatch(code):
+                    yield f"{language};{code};{name}"
+
+
+write("region-translations.csv.gz", translations())
 write("city-names.csv.gz", cities())
 write("region-names.csv.gz", regions() + countries())
 (out / "places.sha256").write_text(

@@ -1,6 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 !{var text = page.text();}
-!{var pictures = page.pictures();}
 !{var comparing = page.comparing();}
 @if(comparing.step() > 0)
   <div class="step" data-testid="compare-step">
@@ -26,13 +25,10 @@
   </div>
 @endif
 @if(comparing.step() == 0)
-  @if(!pictures.isEmpty())
-    <p class="pictures">@for(var one : pictures)<a href="${one.address()}"><img src="${one.small()}" alt="${one.words()}"
-        loading="${one.equals(pictures.getFirst()) ? "eager" : "lazy"}" data-testid="picture" /></a>@endfor</p>
-  @endif
   @if(!page.signs().isEmpty())
-    <h3>${text.say("page.signs")}</h3>
-    <ul class="numbered" data-testid="signs">@for(var sign : page.signs())<li>${sign}</li>@endfor</ul>
+    <p>${text.say("page.signs")}</p>
+    <ul class="numbered" lang="${page.productSection().language()}"
+        data-testid="signs">@for(var sign : page.signs())<li><bdi>${sign}</bdi></li>@endfor</ul>
   @endif
   @if(comparing.total() > 0 && comparing.outcome().isEmpty())
     <p class="choice"><a class="button plain" href="${comparing.start()}" data-testid="compare-start">${text.say("compare.start")}</a></p>

@@ -2,7 +2,7 @@
 @param java.util.List<com.jitrace.app.web.publicpage.ProofLinkPage> links
 @param com.jitrace.app.web.template.LegalLinks legal
 <!DOCTYPE html>
-<html lang="${text.language().tag()}">
+<html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>
 <meta charset="utf-8" />
 <title>${text.say("own.title")} · JiTrace</title>
@@ -15,8 +15,7 @@
 <body>
 <header class="top">
   <p class="brand">JiTrace</p>
-  <nav aria-label="${text.say("page.language")}"><a href="?lang=${text.language().other().tag()}"
-      lang="${text.language().other().tag()}">${text.language().other().ownName()}</a></nav>
+  @template.languages(text = text, address = tag -> "?lang=" + tag)
 </header>
 <main>
   @if(links.isEmpty())

@@ -16,7 +16,9 @@
     @if(page.state().equals("STOLEN"))
       <p>${text.say("owning.found")}</p>
     @endif
-    <p><a href="${owning.link("claim")}" data-testid="bought-new">${text.say("owning.bought-new")}</a></p>
+    @if(owning.hasHiddenCode())
+      <p><a href="${owning.link("claim")}" data-testid="bought-new">${text.say("owning.bought-new")}</a></p>
+    @endif
     <p><a href="${owning.link("item")}" data-testid="mine">${text.say("owning.mine")}</a></p>
   </section>
   !{var warnings = owning.warnings();}

@@ -2,7 +2,7 @@
 @param java.util.List<com.jitrace.app.web.publicpage.PassportPage> pages
 @param com.jitrace.app.web.template.LegalLinks legal
 <!DOCTYPE html>
-<html lang="${text.language().tag()}">
+<html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>
 <meta charset="utf-8" />
 <title>${pages.isEmpty() ? text.say("passport.none") : pages.getFirst().title()} · JiTrace</title>
@@ -16,9 +16,7 @@
 <body>
 <header class="top">
   <p class="brand">${pages.isEmpty() ? "JiTrace" : pages.getFirst().passport().brandName()}</p>
-  <nav aria-label="${text.say("page.language")}"><a
-      href="?lang=${text.language().other().tag()}${pages.isEmpty() ? "" : pages.getFirst().sameTime()}"
-      lang="${text.language().other().tag()}">${text.language().other().ownName()}</a></nav>
+  @template.languages(text = text, address = tag -> "?lang=" + tag + (pages.isEmpty() ? "" : pages.getFirst().sameTime()))
 </header>
 <main class="passport">
   @if(pages.isEmpty())
@@ -45,7 +43,9 @@
           @for(var field : chapter.getValue())
             <div data-testid="field-${field.id()}">
               <dt>${field.label()}@if(field.closed()) <small>${text.say("passport.closed")}</small>@endif</dt>
-              <dd>@if(field.isLink())<a href="${field.value()}" rel="nofollow noreferrer">${field.value()}</a>@else${field.value()}@endif</dd>
+              <dd>@if(field.isLink())<a href="${field.value()}" rel="nofollow noreferrer">${field.value()}</a>@elseif(field.translation().isEmpty())<bdi
+                  >${field.value()}</bdi>@else<bdi>${field.translation()}</bdi><br /><small
+                  class="soft">${text.say("passport.original", field.value())}</small>@endif</dd>
             </div>
           @endfor
         </dl>

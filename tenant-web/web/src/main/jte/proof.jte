@@ -1,11 +1,12 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 @param com.jitrace.app.web.template.PageParts parts
 !{var text = page.text();}
-<p data-testid="who-signs">${parts.hasOneValidator() ? text.say("trust.alone") : ""}
-  <a href="/trust/?lang=${text.language().tag()}" data-testid="to-trust">${text.say("trust.title")}</a></p>
 <details id="check" data-genesis="${parts.genesis()}" data-verifier="${parts.integrity("verifier.js")}"
     data-proved="${parts.integrity("proved.js")}" data-noble="${parts.integrity("noble-ed25519.js")}" data-testid="check">
-  <summary data-testid="check-open">${text.say("check.open")}</summary>
+  <summary data-testid="check-open">${text.say("page.proof")}</summary>
+  <p>${page.proofSection().proofSentence()}</p>
+  <p data-testid="who-signs">${parts.hasOneValidator() ? text.say("trust.alone") : ""}
+    <a href="/trust/?lang=${text.language().tag()}" data-testid="to-trust">${text.say("trust.title")}</a></p>
   <p>${text.say("check.how")}</p>
   <noscript><p>${text.say("check.noscript")}</p></noscript>
   <p id="check-result" role="status" data-testid="check-result"></p>
@@ -20,5 +21,7 @@
     </div>
     <div><dt>SHA-256</dt><dd><code data-testid="verifier-hash">${parts.hash("verifier.js")}</code></dd></div>
   </dl>
+  @template.facts(page.proofSection().proof())
+  <p><a href="${page.path()}?format=json" data-testid="json">${text.say("proof.json")}</a></p>
 </details>
 <script src="/static/proof.js" integrity="${parts.integrity("proof.js")}" nonce="${parts.nonce()}" defer="defer"></script>

@@ -1,12 +1,12 @@
 @import com.jitrace.app.extension.ShownSection
 @param ShownSection section
-<section class="card blocks" lang="${section.language()}" data-testid="pack-section">
+<section class="card blocks" lang="${section.language()}" dir="auto" data-testid="pack-section">
   <h2>${section.title()}</h2>
   @for(var block : section.blocks())
     @if(block instanceof ShownSection.Paragraph paragraph)
       <p>${paragraph.text()}</p>
     @elseif(block instanceof ShownSection.Rows list)
-      <dl>@for(var row : list.rows())<div><dt>${row.label()}</dt><dd>${row.value()}</dd></div>@endfor</dl>
+      <dl>@for(var row : list.rows())<div><dt>${row.label()}</dt><dd><bdi>${row.value()}</bdi></dd></div>@endfor</dl>
     @elseif(block instanceof ShownSection.Grid grid)
       <table>
         <thead><tr>@for(var column : grid.columns())<th scope="col">${column}</th>@endfor</tr></thead>

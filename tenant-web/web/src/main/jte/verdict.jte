@@ -5,7 +5,7 @@
 <section class="verdict ${page.colour()}" data-testid="verdict" data-state="${page.state()}" aria-labelledby="headline">
   @for(var reason : page.packReasons())
     @if(reason.stops())
-      <p class="reason red" data-testid="pack-reason">${reason.text().in(text.language())}</p>
+      <p class="reason red" data-testid="pack-reason">${reason.in(text)}</p>
     @endif
   @endfor
   <p class="label">@template.icon(card.symbol())${page.label()}</p>
@@ -13,7 +13,7 @@
   <p class="advice" data-testid="advice">${page.advice()}</p>
   @for(var reason : page.packReasons())
     @if(!reason.stops())
-      <p class="${reason.isNote() ? "note" : "reason amber"}" data-testid="pack-reason">${reason.text().in(text.language())}</p>
+      <p class="${reason.isNote() ? "note" : "reason amber"}" data-testid="pack-reason">${reason.in(text)}</p>
     @endif
   @endfor
   @if(!card.earlierChecks().isEmpty())
@@ -42,9 +42,6 @@
   @endif
   @if(page.state().equals("MATCH") && page.isComparable())
     <a class="button" href="#compare">${text.say("page.compare")}</a>
-  @endif
-  @if(!page.passport().isEmpty())
-    <a class="button plain" href="${page.passport()}" data-testid="to-passport">${text.say("packs.passport")}</a>
   @endif
   @if(owning.claimable())
     <a class="button plain" href="${owning.link("claim")}" data-testid="claim">${text.say("owning.bought")}</a>

@@ -1,7 +1,7 @@
 /* Shows the screen that the address names behind "#": #item/CODE. What stands there reaches no server and no log. */
 import './older-browsers.js';
 import {read} from './store.js';
-import {answer, button, explain, flat, h, icon, language, loadWords, Refusal, say} from './ui.js';
+import {answer, button, explain, flat, h, icon, loadWords, Refusal, say} from './ui.js';
 
 /** The screens of each file in screens/, which is loaded when one of them is opened. */
 const SCREENS = {
@@ -12,8 +12,9 @@ const fileOf = name => Object.keys(SCREENS).find(file => SCREENS[file].includes(
 const load = name => import(`./screens/${fileOf(name)}.js`).catch(() => Promise.reject(new Refusal('NOT_LOADED')));
 const TABS = {home: 'cam', items: 'box', key: 'lock', work: 'truck'};
 const [title, main, nav] = ['h1', 'main', 'nav'].map(name => document.querySelector(name));
-const other = language === 'en' ? ['zh-CN', '简体中文'] : ['en', 'English'];
-const switcher = h('a.text.small', {lang: other[0]}, other[1]);
+const switcher = ({languages = {}, ...words}) => h('select', {
+  'aria-label': words['page.language'], 'data-testid': 'languages', onchange: ({target}) => location.assign(`?lang=${target.value}${location.hash}`),
+}, Object.entries(languages).map(([tag, name]) => h('option', {value: tag, lang: tag, selected: tag === words.language}, name)));
 let current;
 
 async function showTabs(name) {
@@ -36,7 +37,6 @@ async function route() {
     },
   };
   document.title = `${title.textContent = say(name)} · JiTrace`;
-  switcher.href = `?lang=${other[0]}${location.hash}`;
   screen.show(h('p.soft', {role: 'status'}, say('loading')));
   try {
     if (!isSecureContext) throw new Refusal('INSECURE');
@@ -48,9 +48,9 @@ async function route() {
   }
 }
 
-document.documentElement.lang = language;
-title.after(switcher);
-loadWords().then(async () => {
+loadWords().then(async words => {
+  Object.assign(document.documentElement, {lang: words.language, dir: words.direction});
+  title.after(switcher(words));
   addEventListener('hashchange', route);
   route();
   if (isSecureContext) (await load('work')).keepSending();

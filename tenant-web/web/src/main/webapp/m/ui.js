@@ -2,13 +2,24 @@
 import {isInApp} from './browser.js';
 
 const asked = new URLSearchParams(location.search).get('lang') || navigator.language;
-export const language = asked.startsWith('zh') ? 'zh-CN' : 'en';
+/** What the reader asks for. The server answers in the nearest language that it has, and a brand may have more. */
+export const language = /^[\w-]{2,20}$/.test(asked) ? asked : 'en';
 const words = {};
+
 /** Must end before the first screen. Not awaited here, because Safari can run a module's importers before its top-level await ends. */
-export const loadWords = async () => Object.assign(words, await (await fetch('/m/words?lang=' + language)).json());
+export async function loadWords() {
+  const address = '/m/words?lang=' + language;
+  const answer = await fetch(address).catch(() => fetch('/m/words?lang=' + (language.startsWith('zh') ? 'zh-CN' : 'en')));
+  const copy = answer.clone();
+  // at the first visit no worker runs yet that would keep them
+  if (answer.ok) globalThis.caches?.open('jitrace-app').then(cache => cache.put(address, copy)).catch(console.warn);
+  return Object.assign(words, await answer.json());
+}
+
 export const say = (key, ...values) => words['m.' + key].replace(/\{(\d)}/g, (_, at) => values[at]);
-export const day = time => new Date(time).toLocaleDateString(language, {dateStyle: 'long'});
-export const minute = time => new Date(time).toLocaleString(language, {dateStyle: 'medium', timeStyle: 'short'});
+const AS_ON_LABELS = {calendar: 'gregory', numberingSystem: 'latn'};
+export const day = time => new Date(time).toLocaleDateString(words.language, {dateStyle: 'long', ...AS_ON_LABELS});
+export const minute = time => new Date(time).toLocaleString(words.language, {dateStyle: 'medium', timeStyle: 'short', ...AS_ON_LABELS});
 export const pause = millis => new Promise(later => setTimeout(later, millis));
 
 /** Something that the person can act on; the text m.refused.<code> says what to do. */

@@ -59,10 +59,17 @@
   const links = document.querySelectorAll('a[data-preview]');
   const frame = document.querySelector('iframe[name=preview]');
   if (links.length && frame) {
-    const typed = tag => ['greeting', 'care', 'link'].map(name => {
-      const field = document.querySelector(`[data-testid="${name}-${tag}"]`);
-      return `&${name}=${encodeURIComponent(field ? field.value : '')}`;
-    }).join('');
+    const value = name => encodeURIComponent(document.querySelector(`[data-testid="${name}"]`).value);
+    const places = [...document.querySelectorAll('select[data-block]')];
+    const typed = tag => ['greeting', 'care', 'link'].map(name => `&${name}=${value(name + '-' + tag)}`).join('')
+      + `&colour=${value('brand-colour')}&accent=${value('brand-accent')}&order=${places.map(place => place.value)}`;
+    // a block that is chosen for one place changes places with the one that was there
+    let order = places.map(place => place.value);
+    places.forEach((place, at) => place.addEventListener('input', () => {
+      const other = places[order.indexOf(place.value)];
+      if (other) other.value = order[at];
+      order = places.map(one => one.value);
+    }));
     const plain = new Map([...links].map(link => [link, link.getAttribute('href')]));
     const follow = () => links.forEach(link => link.setAttribute('href', plain.get(link) + typed(link.dataset.preview)));
     let shown = [...links].find(link => plain.get(link) === frame.getAttribute('src'));
@@ -76,6 +83,12 @@
       }, WAIT_MILLIS);
     });
   }
+
+  // A recall's form names a market until its language has both sentences.
+  document.addEventListener('input', ({ target: { form } }) => form?.querySelectorAll('[data-lacking]').forEach(note => {
+    const { lacking } = note.dataset;
+    note.hidden = form['language-first'].value === lacking || ['reason-', 'remedy-'].every(name => form[name + lacking].value.trim());
+  }));
 
   document.querySelectorAll('input[data-zone]').forEach(field => {
     field.value ||= Intl.DateTimeFormat().resolvedOptions().timeZone || '';

@@ -66,7 +66,7 @@
 
   // the pictures to compare with, in full as the sheet names them: the smaller ones are only how the page shows them
   async function pictures({proof}) {
-    const links = [...document.querySelectorAll('#compare .pictures a')];
+    const links = [...document.querySelectorAll('.gallery a')];
     if (!links.length) return [];
     try {
       const named = JSON.parse(proof.sheet).pictures || [], hashes = await Promise.all(links.map(link => sha256(link.href)));

@@ -1,7 +1,9 @@
 /* The words of the proof panel: writes what the proof says, and compares the words of the page with the answer that was checked. */
 const language = document.documentElement.lang;
-const day = time => new Intl.DateTimeFormat(language, {dateStyle: 'long', timeZone: 'UTC'}).format(new Date(time));
-const tidy = text => text.replace(/\s+/g, ' ').trim();
+const AS_THE_SERVER = {dateStyle: 'long', timeZone: 'UTC', calendar: 'gregory', numberingSystem: 'latn'};
+const day = time => tidy(new Intl.DateTimeFormat(language, AS_THE_SERVER).format(new Date(time)));
+// older browsers write a comma into Arabic dates
+const tidy = text => text.replace(/،/g, '').replace(/\s+/g, ' ').trim();
 const said = selector => tidy(document.querySelector(selector)?.textContent || '');
 const element = (name, textContent) => Object.assign(document.createElement(name), {textContent});
 /** What is written depends on these steps. */
@@ -19,7 +21,7 @@ export function write(words, {steps, facts, proved}) {
   box.hidden = false;
 }
 
-const pattern = text => tidy(text).split(/\{\d}/).map(piece => piece.replace(/[^\p{L}\p{N} ]/gu, '\\$&')).join('.*');
+const pattern = text => tidy(text).split(/\{\d(?:[^{}]|\{[^{}]*})*}/).map(piece => piece.replace(/[^\p{L}\p{N} ]/gu, '\\$&')).join('.*');
 
 /** Whether a sentence is one of those that the product has for these states. */
 function isOf(words, states, part, sentence) {
@@ -27,12 +29,12 @@ function isOf(words, states, part, sentence) {
     && new RegExp(`^${pattern(words[key])}$`).test(sentence));
 }
 
-/** Whether name, description and signs are those of the proved sheet, in the page's language. */
+/** Whether name, description and signs are those of the proved sheet, in the language that the page names. */
 function isProductOf(sheet) {
-  const translated = (sheet.translations || []).find(one => one.language === language) || {};
+  const translated = (sheet.translations || []).find(one => one.language === document.querySelector('.product').lang) || {};
   const expected = field => translated[field]?.length ? translated[field] : sheet[field] || '';
   const signs = [...document.querySelectorAll('[data-testid=signs] li')].map(sign => tidy(sign.textContent));
-  return said('p.product') === tidy(expected('name')) && said('[data-testid=description]') === tidy(expected('description'))
+  return said('.product') === tidy(expected('name')) && said('[data-testid=description]') === tidy(expected('description'))
     && (!!said('[data-testid=compare-step]') || signs.join('\n') === [...expected('signs')].map(tidy).join('\n'));
 }
 

@@ -4,7 +4,7 @@ import { amend, confirmed, isMine, kept, list, look, product, warnings } from '.
 import { placeForm } from '../place.js';
 import { scanner } from '../scanner.js';
 import { about } from '../server.js';
-import { answer, aside, button, card, codeField, day, field, fold, form, h, link, Refusal, say, text } from '../ui.js';
+import { answer, aside, button, card, codeField, day, field, fold, form, h, language, link, Refusal, say, text } from '../ui.js';
 import { backingNote, disputeForm } from './dispute.js';
 import { withSecret } from './key.js';
 
@@ -35,7 +35,7 @@ export async function yours(screen, view) {
 /** After these refusals only the brand can let the buyer register. */
 const FOR_THE_BRAND = ['CONTRADICTS_RECORD', 'CODE_KNOWN', 'RECEIPT_NEEDED'];
 
-const reportLink = view => link('report', '/report/c/' + view.code, '.plain');
+const reportLink = view => link('report', `/report/c/${view.code}?lang=${language}`, '.plain');
 
 function askTheBrand(screen, view, inner, headline, reason) {
   screen.show(answer('amber', say(headline), text('refused.' + reason)), disputeForm(screen, view, inner), reportLink(view));

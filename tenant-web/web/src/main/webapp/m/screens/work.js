@@ -103,7 +103,7 @@ function row(screen, scan, all) {
     h('small', say('work.at', minute(scan.at))),
     scan.registeredAt
       ? text(`work.${scan.state}.owner`, minute(scan.registeredAt))
-      : scan.detail && h('p', { lang: scan.language }, scan.detail),
+      : scan.detail && h('p', { lang: scan.language?.startsWith('zh') ? 'zh-CN' : 'en' }, scan.detail),
     scan.untimed && aside('work.untimed'),
     scan.unchecked && ['scanned', 'kept'].includes(scan.state) && aside('work.unchecked'),
     scan.act === 'sales' && isRecent(scan) && !returned && button('work.hand', () => handToBuyer(screen, scan), '.plain'),

@@ -119,9 +119,17 @@ public interface IndustryPack {
         return List.of();
     }
 
-    /** Languages beyond {@link MessageBundle#LANGUAGES} in which consumers can read the pack's sections. Texts that they lack are shown in English. */
+    /** Languages beyond {@link MessageBundle#LANGUAGES} in which consumers can read the pack's sections. Texts that they lack are shown in English, or else in the pack's first language. */
     default List<Locale> languages() {
         return List.of();
+    }
+
+    /**
+     * The vintage, or a like name, of the goods that this product's electronic label is for. The label of a vintage is that of the newest version
+     * of the product that has it. Without one, each change of the product's values makes a new label.
+     */
+    default Optional<String> labelVintage(ItemContext item) {
+        return Optional.empty();
     }
 
     /** Products for the demo and for the contract tests. */

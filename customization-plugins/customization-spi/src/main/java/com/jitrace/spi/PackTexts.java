@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The labels, problems and values of one pack in one language. For a missing key, the text is the key itself. */
 public final class PackTexts {
@@ -41,7 +42,7 @@ public final class PackTexts {
 
     /**
      * @param language one of {@link MessageBundle#LANGUAGES} or of {@link IndustryPack#languages()}
-     * @throws java.util.MissingResourceException when the pack's bundle lacks the language
+     * @throws java.util.MissingResourceException when the bundle has no file at all, or none for a further language
      */
     public static PackTexts of(IndustryPack pack, Locale language) {
         // the container may generate a subclass of the pack's class, but its class loader is that of the pack
@@ -49,11 +50,25 @@ public final class PackTexts {
         Map<String, String> own = new TreeMap<>();
         pack.messages().ifPresent(messages -> {
             if (!MessageBundle.LANGUAGES.contains(language)) {
-                own.putAll(asMap(messages.in(Locale.ENGLISH, loader)));
+                own.putAll(asMap(messages.in(writtenIn(pack, Locale.ENGLISH), loader)));
             }
-            own.putAll(asMap(messages.in(language, loader)));
+            own.putAll(asMap(messages.in(writtenIn(pack, language), loader)));
         });
         return new PackTexts(pack.name(), pack.attributes(), language, Collections.unmodifiableMap(own));
+    }
+
+    /** The language that its readers get: for one of the console's that the pack lacks, the first that it has. */
+    public static Locale writtenIn(IndustryPack pack, Locale language) {
+        if (!MessageBundle.LANGUAGES.contains(language)) {
+            return language;
+        }
+        return Stream.of(List.of(language), MessageBundle.LANGUAGES, pack.languages())
+                .flatMap(List::stream)
+                .filter(one -> pack.messages()
+                        .filter(messages -> messages.has(one, pack.getClass().getClassLoader()))
+                        .isPresent())
+                .findFirst()
+                .orElse(language);
     }
 
     /** Texts that come from no bundle. */
@@ -133,7 +148,10 @@ public final class PackTexts {
     }
 
     private String number(BigDecimal value) {
-        NumberFormat format = NumberFormat.getNumberInstance(language);
+        NumberFormat format = NumberFormat.getNumberInstance(new Locale.Builder()
+                .setLocale(language)
+                .setUnicodeLocaleKeyword("nu", "latn")
+                .build());
         format.setGroupingUsed(value.abs().compareTo(BigDecimal.valueOf(GROUPED_FROM)) >= 0);
         format.setMinimumFractionDigits(Math.max(0, value.scale()));
         format.setMaximumFractionDigits(Math.max(0, value.scale()));

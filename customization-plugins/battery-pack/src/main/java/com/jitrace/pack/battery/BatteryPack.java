@@ -38,6 +38,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -199,6 +200,13 @@ public class BatteryPack implements IndustryPack {
                         new PassportDuty(item).missing().size())
                 .map(Phrase::of)
                 .toList());
+    }
+
+    @Override
+    public List<Locale> languages() {
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")
+                .map(Locale::of)
+                .toList();
     }
 
     @Override

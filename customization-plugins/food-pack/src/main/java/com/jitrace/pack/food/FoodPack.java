@@ -22,8 +22,10 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Food and its cold chain. The sources are in docs/customise/packs/food.md. */
 public final class FoodPack implements IndustryPack {
@@ -114,6 +116,13 @@ public final class FoodPack implements IndustryPack {
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return TraceabilityReport.rows(step, item, goods);
+    }
+
+    @Override
+    public List<Locale> languages() {
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")
+                .map(Locale::of)
+                .toList();
     }
 
     @Override

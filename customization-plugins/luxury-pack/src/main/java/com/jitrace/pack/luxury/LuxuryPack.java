@@ -20,8 +20,10 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Watches, jewellery, leather goods and fashion. The sources are in docs/customise/packs/luxury.md. */
 public final class LuxuryPack implements IndustryPack {
@@ -111,6 +113,13 @@ public final class LuxuryPack implements IndustryPack {
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return ServiceReport.rows(step, item, goods);
+    }
+
+    @Override
+    public List<Locale> languages() {
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")
+                .map(Locale::of)
+                .toList();
     }
 
     @Override

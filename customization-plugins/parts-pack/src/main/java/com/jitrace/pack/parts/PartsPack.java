@@ -20,8 +20,10 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Automotive and electronic parts. The sources are in docs/customise/packs/parts.md. */
 public final class PartsPack implements IndustryPack {
@@ -103,6 +105,13 @@ public final class PartsPack implements IndustryPack {
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return SuspectsReport.rows(step, item, goods);
+    }
+
+    @Override
+    public List<Locale> languages() {
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")
+                .map(Locale::of)
+                .toList();
     }
 
     @Override

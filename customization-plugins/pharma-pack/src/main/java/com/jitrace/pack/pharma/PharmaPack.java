@@ -24,8 +24,10 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Medicines for human use. The sources are in docs/customise/packs/pharma.md. */
 public final class PharmaPack implements IndustryPack {
@@ -117,6 +119,13 @@ public final class PharmaPack implements IndustryPack {
     @Override
     public List<List<Phrase>> reportRows(String reportId, ProcessStep step, ItemContext item, Report.Goods goods) {
         return TransactionReport.rows(step, item, goods);
+    }
+
+    @Override
+    public List<Locale> languages() {
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")
+                .map(Locale::of)
+                .toList();
     }
 
     @Override

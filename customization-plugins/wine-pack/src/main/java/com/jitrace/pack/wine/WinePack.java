@@ -139,8 +139,13 @@ public final class WinePack implements IndustryPack {
     }
 
     @Override
+    public Optional<String> labelVintage(ItemContext item) {
+        return item.product().values().text(VINTAGE);
+    }
+
+    @Override
     public List<Locale> languages() {
-        return Stream.of("de", "es", "fr", "it", "nl", "pt")
+        return Stream.of("ar", "de", "es", "fr", "it", "ja", "ko", "nl", "pt")
                 .map(Locale::forLanguageTag)
                 .toList();
     }

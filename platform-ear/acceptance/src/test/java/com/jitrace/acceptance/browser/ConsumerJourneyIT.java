@@ -43,6 +43,13 @@ class ConsumerJourneyIT {
         walk.everyStateReadsWellInBothLanguagesOnAnyScreenByDayAndByNight();
         walk.thePageNeedsNoScript();
         walk.theBrowserIsToldOfThePictureBeforeItReadsThePage();
+        walk.theFirstScreenHasBrandVerdictAndProductAndNothingOfTheChain();
+    }
+
+    @Tag("deep-app")
+    @Test
+    void aConsumerReadsEachVerdictInEachTranslation() throws Exception {
+        new VerdictPageWalk(site).everyStateReadsWellInEachTranslation();
     }
 
     @Test

@@ -88,6 +88,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
     private String downloadCheckers() throws IOException {
         try (Desk stranger = Desk.stranger(site, path("SOLD"))) {
             assertThat(stranger.page().getByTestId("who-signs")).containsText("One validator");
+            stranger.page().locator("#check > summary").click();
             stranger.click("to-trust").shown("trust");
             assertThat(stranger.page().getByTestId("licences")).containsText(site.brandName());
             for (String name : List.of(CHECKER, JAVA_CHECKER)) {

@@ -67,7 +67,9 @@ final class FileWalk {
             Download download = page.waitForDownload(
                     () -> page.locator("a[href='" + document + "']").click());
             assertThat(download.suggestedFilename()).matches("jitrace-[0-9a-f]{12}\\.pdf");
+            page.locator("video").evaluate("film => { film.muted = true; return film.play(); }");
             page.locator("a[href$='" + film + ".webm']").click();
+            page.waitForURL("**.webm");
             assertThat(page.locator("video")).isVisible();
             page.waitForCondition(() -> {
                 Object seconds = page.locator("video").evaluate("film => film.readyState >= 2 && film.videoWidth");

@@ -66,7 +66,7 @@ record LineWalk(FreshBrand site, List<String[]> labels) {
             assertThat(verdict).containsText("signed this tap (no. 1)");
             phone.type("offer", "Hamburg").tap("offer-go");
             assertThat(verdict).hasAttribute("data-state", "MATCH");
-            phone.tap("language");
+            phone.tap("languages", "language-zh-CN");
             assertThat(verdict).containsText("本次感应（第 1 次）");
             phone.open(link);
             assertThat(verdict).containsText("Tap used before");

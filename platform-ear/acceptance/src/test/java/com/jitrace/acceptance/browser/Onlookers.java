@@ -77,6 +77,21 @@ final class Onlookers implements AutoCloseable {
         }
     }
 
+    /** Checks the page in this state on a narrow screen in each further language. */
+    void seeTranslated(String state, String address) throws IOException {
+        Page narrow = eyes.values().iterator().next();
+        for (String language : List.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")) {
+            String page = with(address, "lang=" + language);
+            weigh(state + " " + language, page);
+            narrow.navigate(page);
+            assertThat(narrow.locator("html[lang=" + language + "] [data-state=" + state + "]")
+                            .count())
+                    .as(page)
+                    .isEqualTo(1);
+            judge(state + "-" + language + "-light-" + NARROW, narrow);
+        }
+    }
+
     /** Checks an intermediate page in both languages on a narrow screen; the small size draws only the Chinese one. */
     void look(String name, String address) throws IOException {
         for (String language : LANGUAGES) {
@@ -93,6 +108,7 @@ final class Onlookers implements AutoCloseable {
     private void judge(String name, Page page) {
         views++;
         shoot(name, page);
+        page.locator("main details:not(#check)").evaluateAll("all => all.forEach(one => one.open = true)");
         assertThat(Desk.violations(page)).as("accessibility of " + name).isEmpty();
         Object over = page.evaluate("document.documentElement.scrollWidth - window.innerWidth");
         assertThat(((Number) over).intValue()).as(name + " scrolls sideways").isLessThanOrEqualTo(0);

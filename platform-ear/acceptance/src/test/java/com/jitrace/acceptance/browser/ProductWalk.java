@@ -131,8 +131,7 @@ final class ProductWalk {
         assertThat(office.check(site.item("OPEN") + "?lang=en"))
                 .contains("Our cellar is open on &lt;Saturdays&gt;.", "href=\"https://moulin.example/care\"");
         assertThat(office.check(site.item("OPEN") + "?lang=zh-CN"))
-                .containsPattern("<(?=[^>]*brand-words)[^>]*lang=\"en\"")
-                .contains("品牌方未提供中文说明。");
+                .containsPattern("<(?=[^>]*brand-words)[^>]*lang=\"en\"");
         assertThat(office.check(site.item("UNKNOWN"))).doesNotContain("Our cellar");
     }
 

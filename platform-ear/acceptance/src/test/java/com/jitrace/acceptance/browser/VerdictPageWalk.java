@@ -43,21 +43,7 @@ record VerdictPageWalk(FreshBrand site) {
     }
 
     void everyStateReadsWellInBothLanguagesOnAnyScreenByDayAndByNight() throws Exception {
-        Map<String, String> states = new LinkedHashMap<>();
-        for (String state : List.of(
-                "MATCH",
-                "OPEN",
-                "REPEATED",
-                "MISMATCH",
-                "SOLD",
-                "RECALLED",
-                "NOT_RELEASED",
-                "CANCELLED",
-                "UNKNOWN",
-                "MISTYPED")) {
-            states.put(state, site.item(state));
-        }
-        states.put("RETIRED", itemOfARetiredBrand());
+        Map<String, String> states = states();
         try (Onlookers onlookers = new Onlookers(site, site.browser())) {
             for (var each : states.entrySet()) {
                 onlookers.see(each.getKey(), each.getValue());
@@ -77,9 +63,28 @@ record VerdictPageWalk(FreshBrand site) {
         }
     }
 
+    private Map<String, String> states() throws IOException, SQLException {
+        Map<String, String> states = new LinkedHashMap<>();
+        for (String state : List.of(
+                "MATCH",
+                "OPEN",
+                "REPEATED",
+                "MISMATCH",
+                "SOLD",
+                "RECALLED",
+                "NOT_RELEASED",
+                "CANCELLED",
+                "UNKNOWN",
+                "MISTYPED")) {
+            states.put(state, site.item(state));
+        }
+        states.put("RETIRED", itemOfARetiredBrand());
+        return states;
+    }
+
     void thePageNeedsNoScript() throws IOException {
         try (Visitor visitor = new Visitor(site, site.browser())) {
-            visitor.sees(site.item("MATCH"), "MATCH", "4 of 4 checks fit. Now compare the item", "4项核对均相符");
+            visitor.sees(site.item("MATCH"), "MATCH", "4 of 4 checks fit. Compare the item", "4项核对均相符");
         }
     }
 
@@ -179,5 +184,33 @@ record VerdictPageWalk(FreshBrand site) {
                 .isZero();
         System.out.println("consumer page: no coordinate in " + sent.size() + " requests nor in " + files.files()
                 + " files (databases, chain, logs) of " + files.bytes() + " bytes");
+    }
+
+    void everyStateReadsWellInEachTranslation() throws Exception {
+        try (Onlookers onlookers = new Onlookers(site, site.browser())) {
+            for (var each : states().entrySet()) {
+                onlookers.seeTranslated(each.getKey(), each.getValue());
+            }
+            ReadModels.outOfReach(site.started(), () -> onlookers.seeTranslated("UNAVAILABLE", site.item("OPEN")));
+            System.out.println("translations: " + onlookers.summary());
+        }
+    }
+
+    void theFirstScreenHasBrandVerdictAndProductAndNothingOfTheChain() {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                new Browser.NewContextOptions().setViewportSize(390, 844).setLocale("de"))) {
+            Page page = context.newPage();
+            page.navigate(site.item("OPEN"));
+            for (String part : List.of("brand", "headline", "product-name", "picture")) {
+                PlaywrightAssertions.assertThat(page.getByTestId(part).first()).isInViewport();
+            }
+            assertThat(page.locator("body").innerText())
+                    .contains("zum Verkauf freigegeben")
+                    .doesNotContain("Kette", "Block", "Validator", "JSON", "Hash");
+            page.getByTestId("check-open").click();
+            assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))
+                    .isEqualTo("ok");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.text.Texts;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Section;
@@ -8,6 +9,8 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** Puts one answer of a pack into words, and ends it when it grows too large. It runs with the pack's code, because a wrong text is the pack's fault. */
 final class AnswerWording {
@@ -16,11 +19,20 @@ final class AnswerWording {
     private static final int CHARACTERS_MAX = 100_000;
 
     private final PackTexts texts;
+    private final UnaryOperator<Phrase> translation;
     private int rows;
     private long characters;
 
     AnswerWording(PackTexts texts) {
         this.texts = texts;
+        this.translation = UnaryOperator.identity();
+    }
+
+    /** @param languages a consumer's, best first */
+    AnswerWording(PackItem item, List<Locale> languages) {
+        Texts reader = Texts.forTags(languages.stream().map(Locale::toLanguageTag));
+        this.texts = item.pack().texts(languages);
+        this.translation = phrase -> item.translated(phrase, reader);
     }
 
     static String atMost(int charactersMax, String text) {
@@ -108,7 +120,7 @@ final class AnswerWording {
                                 .sorted(Comparator.comparing(Section.Point::at))
                                 .toList(),
                         chart.limits().stream().map(AnswerWording::drawable).toList());
-            case Section.Link link -> new ShownSection.Anchor(say(link.text()), say(Phrase.of(link.address())));
+            case Section.Link link -> new ShownSection.Anchor(say(link.text()), counted(link.address()));
         };
     }
 
@@ -122,7 +134,10 @@ final class AnswerWording {
     }
 
     private String say(Phrase phrase) {
-        String text = texts.say(phrase);
+        return counted(texts.say(translation.apply(phrase)));
+    }
+
+    private String counted(String text) {
         characters += text.length() + 1L;
         if (characters > CHARACTERS_MAX) {
             throw new AnswerTooLarge("more than " + CHARACTERS_MAX + " characters");

@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
@@ -64,7 +63,7 @@ public record BrandField(
     static PackDescription asPack(List<BrandField> fields) {
         return PackDescription.ofFields(
                 PACK,
-                Stream.of(Language.values())
+                Language.CONSOLE.stream()
                         .map(language -> texts(fields, language))
                         .toList(),
                 attributes(fields, FieldTarget.PRODUCT),

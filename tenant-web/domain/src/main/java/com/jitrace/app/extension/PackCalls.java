@@ -95,9 +95,32 @@ public class PackCalls {
 
     /** A failure is said, because the missing reason may be a warning. */
     public List<PackFinding> verdictReasons(PackItem item) {
-        return findings(item, "verdictReasons", code -> code.verdictReasons(item.context()))
-                .orElseGet(() ->
-                        List.of(PackFinding.ofFailure(item.pack(), Finding.Severity.NOTE, "packs.reasons-missing")));
+        PackDescription pack = item.pack();
+        return packs.call(
+                        pack,
+                        "verdictReasons",
+                        limit,
+                        code -> PackRunner.atMost(FINDINGS_MAX, code.verdictReasons(item.context())).stream()
+                                .map(finding -> worded(pack, finding)
+                                        .forConsumers(reader -> pack.texts(
+                                                        reader.language().locale())
+                                                .say(item.translated(finding.text(), reader))))
+                                .toList())
+                .orElseGet(() -> List.of(PackFinding.ofFailure(pack, Finding.Severity.NOTE, "packs.reasons-missing")
+                        .forConsumers(reader -> reader.say(
+                                "packs.reasons-missing",
+                                pack.texts(reader.language().locale()).name()))));
+    }
+
+    /** "" for a label without one; empty when the pack fails. */
+    public Optional<String> labelVintage(PackItem item) {
+        return packs.call(
+                item.pack(),
+                "labelVintage",
+                limit,
+                code -> AnswerWording.atMost(
+                        LABEL_LINE_CHARACTERS_MAX,
+                        code.labelVintage(item.context()).orElse("")));
     }
 
     /** @param languages the reader's, best first */
@@ -106,8 +129,7 @@ public class PackCalls {
                         item.pack(),
                         "consumerSections",
                         limit,
-                        code -> new AnswerWording(item.pack().texts(languages))
-                                .sections(code.consumerSections(item.context())))
+                        code -> new AnswerWording(item, languages).sections(code.consumerSections(item.context())))
                 .orElse(List.of());
     }
 
@@ -117,7 +139,7 @@ public class PackCalls {
                 item.pack(),
                 "electronicLabel",
                 limit,
-                code -> new AnswerWording(item.pack().texts(languages)).sections(code.electronicLabel(item.context())));
+                code -> new AnswerWording(item, languages).sections(code.electronicLabel(item.context())));
     }
 
     /** Empty when the pack fails. */

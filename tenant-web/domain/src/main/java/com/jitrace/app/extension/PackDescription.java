@@ -82,7 +82,7 @@ public record PackDescription(
         return texts.stream()
                 .filter(one -> one.language().equals(language))
                 .findFirst()
-                .orElse(texts.getFirst());
+                .orElseGet(() -> texts(List.of(language)));
     }
 
     /** In the first of these languages that the pack has, else English. */

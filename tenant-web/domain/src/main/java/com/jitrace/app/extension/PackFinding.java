@@ -1,14 +1,41 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What a pack says, in words.
  *
  * @param code for programs
+ * @param further the text for consumers, by the tag of their language
  */
-public record PackFinding(String pack, Finding.Severity severity, String code, Translated text) {
+public record PackFinding(
+        String pack, Finding.Severity severity, String code, Translated text, Map<String, String> further) {
+    public PackFinding(String pack, Finding.Severity severity, String code, Translated text) {
+        this(pack, severity, code, text, Map.of());
+    }
+
+    /** With a text for each language of the consumers' pages. */
+    PackFinding forConsumers(Function<Texts, String> words) {
+        return new PackFinding(
+                pack,
+                severity,
+                code,
+                text,
+                Languages.all().stream()
+                        .collect(Collectors.toMap(Language::tag, language -> words.apply(Texts.in(language)))));
+    }
+
+    public String in(Texts reader) {
+        return further.getOrDefault(reader.language().tag(), text.in(reader.language()));
+    }
+
     /** The platform's own word that the pack has failed. */
     static PackFinding ofFailure(PackDescription pack, Finding.Severity severity, String key) {
         return new PackFinding(pack.id(), severity, key, Translated.of(key, pack.name()));

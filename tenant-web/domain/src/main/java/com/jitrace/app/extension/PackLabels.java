@@ -6,13 +6,13 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
+import com.jitrace.spi.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +51,17 @@ public class PackLabels implements BackgroundWorker {
         return Translated.by(language -> labels().getOrDefault(key(language, "step", step), step));
     }
 
+    /** The same for a consumer. Only the console's languages are stored, so further ones need the pack. */
+    public String ofStep(String step, Language language) {
+        return installed.all().stream()
+                .flatMap(pack -> pack
+                        .businessStep(step)
+                        .map(known -> pack.texts(language.locale()).say(Phrase.key(known.labelKey())))
+                        .stream())
+                .findFirst()
+                .orElseGet(() -> ofStep(step).in(language));
+    }
+
     public Translated ofPack(String id) {
         return Translated.by(language -> labels().getOrDefault(key(language, "pack", id), id));
     }
@@ -64,7 +75,7 @@ public class PackLabels implements BackgroundWorker {
     }
 
     private static String key(Language language, String kind, String name) {
-        return language.tag() + " " + kind + " " + name;
+        return Language.named(language.tag()).orElse(Language.ENGLISH).tag() + " " + kind + " " + name;
     }
 
     private synchronized Map<String, String> labels() {
@@ -82,7 +93,7 @@ public class PackLabels implements BackgroundWorker {
                 .forEach(row -> byPack.put(row.getKey(), StoredValues.read(row.getValue())));
         for (PackDescription pack : installed.all()) {
             Map<String, String> merged = new HashMap<>(byPack.getOrDefault(pack.id(), Map.of()));
-            Stream.of(Language.values()).forEach(language -> add(merged, pack, language));
+            Language.CONSOLE.stream().forEach(language -> add(merged, pack, language));
             if (!merged.equals(byPack.put(pack.id(), merged))) {
                 Sql.of(
                                 "REPLACE INTO pack_label (pack, labels) VALUES (?, ?)",

@@ -35,7 +35,7 @@ public final class Cities {
      */
     public record City(String name, String chinese, String country, String region) {
         public String name(Language language) {
-            return language == Language.CHINESE && !chinese.isEmpty() ? chinese : name;
+            return language.equals(Language.CHINESE) && !chinese.isEmpty() ? chinese : name;
         }
 
         /** The region's name, or the country's. */

@@ -24,7 +24,7 @@ public final class Countries {
         private static final Map<String, String> FURTHER = new HashMap<>();
 
         static {
-            for (Language language : Language.values()) {
+            for (Language language : Language.CONSOLE) {
                 CODES.forEach(code -> USUAL.put(Spelling.fold(Regions.countryName(code, language)), code));
             }
             PackedLines.read("region-names.csv.gz", names -> {

@@ -1,7 +1,9 @@
 package com.jitrace.app.geo;
 
+import com.ibm.icu.util.ULocale;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Texts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -41,7 +43,7 @@ public final class Regions {
         static {
             NAMES.forEach((code, names) -> {
                 Arrays.stream(names).limit(NAMES_OF_REGION).forEach(name -> add(USUAL, name, code));
-                for (Language language : Language.values()) {
+                for (Language language : Language.CONSOLE) {
                     add(USUAL, name(code, language), code);
                 }
             });
@@ -216,7 +218,7 @@ public final class Regions {
         }
         String region = regionName(code, language);
         String country = countryName(code.substring(0, 2), language);
-        return language == Language.CHINESE ? country + region : region + ", " + country;
+        return within(region, country, language);
     }
 
     /** "Shanghai", without its country; an unknown code is returned unchanged. */
@@ -233,24 +235,35 @@ public final class Regions {
         if (isCalled(code, city)) {
             return place;
         }
-        return language == Language.CHINESE ? place + city : city + ", " + place;
+        return within(city, place, language);
+    }
+
+    private static String within(String part, String whole, Language language) {
+        return Texts.in(language).say("place.within").replace("{1}", whole).replace("{0}", part);
     }
 
     /** Whether a city has the name of its region, like Hamburg; also true for "". */
     public static boolean isCalled(String code, String city) {
         return city.isEmpty()
-                || Arrays.stream(Language.values())
+                || Language.CONSOLE.stream()
                         .map(language -> name(code, language))
                         .anyMatch(name -> name.startsWith(city + ",") || (city.length() > 1 && name.endsWith(city)));
     }
 
     public static String countryName(String country, Language language) {
-        return new Locale.Builder().setRegion(country).build().getDisplayCountry(language.locale());
+        // files and forms name countries as the console does, so its names stay those of the JDK
+        return Language.CONSOLE.contains(language)
+                ? new Locale.Builder().setRegion(country).build().getDisplayCountry(language.locale())
+                : ULocale.getDisplayCountry("und_" + country, language.tag());
     }
 
     private static String regionName(String code, Language language) {
         String[] names = Objects.requireNonNull(NAMES.get(code));
-        return language == Language.CHINESE ? names[2] : names[1];
+        return switch (language.code()) {
+            case "en" -> names[1];
+            case "zh" -> names[2];
+            default -> RegionTranslations.name(code, language).orElse(names[1]);
+        };
     }
 
     private static Map<String, String[]> load() {

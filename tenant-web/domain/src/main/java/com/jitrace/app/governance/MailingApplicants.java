@@ -37,7 +37,7 @@ class MailingApplicants {
                         "INSERT INTO applicant_mailbox (application_id, address, language, sealed_key) VALUES (?, ?, ?, ?)",
                         application.id(),
                         to.address(),
-                        to.language().name(),
+                        to.language().stored(),
                         sealing.seal(SEALED_AS, application.id(), key))
                 .execute(session);
         mail.add(session, MailQueue.APPLICANTS, letter(to, "applied", application, key));
@@ -53,7 +53,7 @@ class MailingApplicants {
                     .list(
                             session,
                             row -> letter(
-                                    new Recipient(row.getString(1), Language.valueOf(row.getString(2))),
+                                    new Recipient(row.getString(1), Language.ofStored(row.getString(2))),
                                     next.name().toLowerCase(Locale.ROOT),
                                     application,
                                     sealing.open(SEALED_AS, application.id(), row.getString(3))))

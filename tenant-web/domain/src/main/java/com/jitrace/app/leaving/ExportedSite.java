@@ -119,7 +119,7 @@ class ExportedSite {
 
     private JsonObject settings(OrganisationId brand) {
         JsonObjectBuilder texts = JsonFactory.object();
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             JsonObjectBuilder words = JsonFactory.object();
             Stream.of(
                             "site-copy.",

@@ -2,8 +2,11 @@ package com.jitrace.app.leaving;
 
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
+import com.jitrace.app.consumer.campaign.Campaign;
 import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -39,6 +42,9 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
     static final List<String> NAMES = Stream.of(
                     LISTED,
+                    Campaign.EXPORTED_TABLES,
+                    BrandPhrases.EXPORTED_TABLES,
+                    HiddenCodeRanges.EXPORTED_TABLES,
                     Alerts.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
                     Arrivals.EXPORTED_TABLES,

@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.fontbox.ttf.CmapLookup;
 import org.apache.fontbox.ttf.GlyphData;
 import org.apache.fontbox.ttf.TTFParser;
@@ -18,12 +21,18 @@ import org.apache.pdfbox.pdmodel.font.PDType0Font;
 
 /**
  * The fonts of one document, embedded as subsets: Liberation Sans (Latin, Greek, Cyrillic, Hebrew) and, for other characters, Droid Sans Fallback
- * (Chinese, kana). Not thread-safe.
+ * (Chinese, kana). Those for Hangul and Arabic are read only when a text needs them. Not thread-safe.
  */
 final class Fonts implements AutoCloseable {
     private static final String LATIN = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
     private static final String CHINESE = "/com/jitrace/app/pdf/DroidSansFallbackFull.ttf";
     private static final List<byte[]> FILES = List.of(read(LATIN), read(CHINESE));
+
+    private static final Map<Character.UnicodeScript, String> FURTHER_FILES = Map.of(
+            Character.UnicodeScript.HANGUL,
+            "NanumGothic.ttf",
+            Character.UnicodeScript.ARABIC,
+            "NotoSansArabic-Regular.ttf");
 
     private record Face(TrueTypeFont file, CmapLookup signs, PDType0Font font) {
         float ems(int sign) {
@@ -40,12 +49,35 @@ final class Fonts implements AutoCloseable {
 
     private final List<Face> faces = new ArrayList<>();
 
+    private final Map<Character.UnicodeScript, String> unread = new HashMap<>(FURTHER_FILES);
+    private final PDDocument document;
+
     Fonts(PDDocument document) throws IOException {
+        this.document = document;
         for (byte[] bytes : FILES) {
-            TrueTypeFont file = new TTFParser().parse(new RandomAccessReadBuffer(bytes));
-            // without ligatures, so that text copied from the PDF has the original characters
-            file.setEnableGsub(false);
-            faces.add(new Face(file, file.getUnicodeCmapLookup(), PDType0Font.load(document, file, true)));
+            add(bytes);
+        }
+    }
+
+    private void add(byte[] bytes) throws IOException {
+        TrueTypeFont file = new TTFParser().parse(new RandomAccessReadBuffer(bytes));
+        // without ligatures, so that text copied from the PDF has the original characters
+        file.setEnableGsub(false);
+        faces.add(new Face(file, file.getUnicodeCmapLookup(), PDType0Font.load(document, file, true)));
+    }
+
+    private void addFontFor(int sign) {
+        // the Arabic comma and question mark belong to no script
+        String name = unread.remove(
+                Character.UnicodeBlock.ARABIC.equals(Character.UnicodeBlock.of(sign))
+                        ? Character.UnicodeScript.ARABIC
+                        : Character.UnicodeScript.of(sign));
+        if (name != null) {
+            try {
+                add(read(name));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -61,11 +93,13 @@ final class Fonts implements AutoCloseable {
     }
 
     private Optional<Face> face(int sign) {
+        addFontFor(sign);
         return faces.stream().filter(face -> face.signs().getGlyphId(sign) != 0).findFirst();
     }
 
     /** Whether one font has all of these characters. */
     boolean draws(int... signs) {
+        IntStream.of(signs).forEach(this::addFontFor);
         return faces.stream().anyMatch(face -> {
             for (int sign : signs) {
                 if (face.signs().getGlyphId(sign) == 0) {

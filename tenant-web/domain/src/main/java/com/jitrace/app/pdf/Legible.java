@@ -1,5 +1,7 @@
 package com.jitrace.app.pdf;
 
+import com.ibm.icu.text.ArabicShaping;
+import com.ibm.icu.text.ArabicShapingException;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Set;
@@ -11,6 +13,7 @@ final class Legible {
     /** Replaces a character that cannot be printed. */
     static final String BOX = "□";
 
+    private static final Pattern ARABIC = Pattern.compile("\\p{InArabic}");
     private static final Pattern CLUSTER = Pattern.compile("\\X");
 
     /** Most characters in a grapheme cluster; no language needs more marks on a letter. */
@@ -29,11 +32,23 @@ final class Legible {
     /** Converts one paragraph without line breaks. */
     static String of(String paragraph, Fonts fonts) {
         StringBuilder drawn = new StringBuilder();
-        Matcher clusters = CLUSTER.matcher(Normalizer.normalize(paragraph, Normalizer.Form.NFC));
+        Matcher clusters = CLUSTER.matcher(joined(Normalizer.normalize(paragraph, Normalizer.Form.NFC)));
         while (clusters.find()) {
             drawn.append(cluster(clusters.group(), fonts));
         }
         return drawn.toString().strip();
+    }
+
+    /** Gives Arabic letters the form for their place in the word, because a PDF draws each as it is. Vowel marks are optional, and left out. */
+    private static String joined(String text) {
+        if (!ARABIC.matcher(text).find()) {
+            return text;
+        }
+        try {
+            return new ArabicShaping(ArabicShaping.LETTERS_SHAPE).shape(text.replaceAll("[\\x{64B}-\\x{652}]", ""));
+        } catch (ArabicShapingException e) {
+            throw new IllegalStateException("joining letters needs no further room", e);
+        }
     }
 
     private static String cluster(String cluster, Fonts fonts) {

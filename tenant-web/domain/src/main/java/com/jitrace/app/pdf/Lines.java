@@ -2,6 +2,7 @@ package com.jitrace.app.pdf;
 
 import com.ibm.icu.text.Bidi;
 import com.ibm.icu.text.BreakIterator;
+import com.ibm.icu.util.ULocale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -86,9 +87,10 @@ final class Lines {
         return end;
     }
 
-    private static String leftToRight(String line) {
+    private String leftToRight(String line) {
         return Bidi.requiresBidi(line.toCharArray(), 0, line.length())
-                ? new Bidi(line, Bidi.LEVEL_DEFAULT_LTR).writeReordered(Bidi.DO_MIRRORING)
+                ? new Bidi(line, ULocale.forLocale(locale).isRightToLeft() ? Bidi.RTL : Bidi.LEVEL_DEFAULT_LTR)
+                        .writeReordered(Bidi.DO_MIRRORING)
                 : line;
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.campaign.GivingVouchers;
 import com.jitrace.app.leaving.EndingOrganisation;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -25,10 +26,17 @@ public class FinishingRestore {
     private final SkippingNumbers numbers;
     private final RecordingRestores recording;
     private final Clock clock;
+    private final GivingVouchers vouchers;
 
     @Inject
     FinishingRestore(
-            Databases databases, Accounts accounts, SkippingNumbers numbers, RecordingRestores recording, Clock clock) {
+            Databases databases,
+            Accounts accounts,
+            SkippingNumbers numbers,
+            RecordingRestores recording,
+            Clock clock,
+            GivingVouchers vouchers) {
+        this.vouchers = vouchers;
         this.databases = databases;
         this.accounts = accounts;
         this.numbers = numbers;
@@ -100,6 +108,7 @@ public class FinishingRestore {
         databases.of(organisation, session -> {
             if (recording.record(session, organisation, restore, owners)) {
                 EndedLinks.inOwnDatabase(session, now);
+                vouchers.discardUnused(session, now);
                 suspended(restore)
                         .filter(kind -> !kind.isInControlDatabase())
                         .forEach(kind -> kind.suspend(session, organisation, List.of(), now));

@@ -1,69 +1,142 @@
 package com.jitrace.app.text;
 
+import com.ibm.icu.lang.UCharacter;
+import com.ibm.icu.util.ULocale;
+import java.io.Serializable;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The languages of the product. */
-public enum Language {
-    ENGLISH(Locale.ENGLISH, "en", "English"),
-    CHINESE(Locale.SIMPLIFIED_CHINESE, "zh-CN", "简体中文");
+/**
+ * Any language, by its tag in BCP 47. The console has two; {@link Languages} has those of the consumers' pages; brands can write in all.
+ *
+ * @param tag the value for {@code lang="…"} and {@code ?lang=…}
+ */
+public record Language(String tag) implements Serializable {
+    public static final Language ENGLISH = new Language("en");
+    public static final Language CHINESE = new Language("zh-CN");
 
-    private final Locale locale;
-    private final String tag;
-    private final String ownName;
+    /** The languages that have every text. */
+    public static final List<Language> CONSOLE = List.of(ENGLISH, CHINESE);
 
-    Language(Locale locale, String tag, String ownName) {
-        this.locale = locale;
-        this.tag = tag;
-        this.ownName = ownName;
+    private static final int HEADER_CHARACTERS_MAX = 200;
+    private static final Pattern TAG = Pattern.compile("(?i)[a-z]{2,3}([-_][a-z]{4})?([-_]([a-z]{2}|[0-9]{3}))?");
+    private static final Set<String> ISO_CODES = Set.copyOf(List.of(ULocale.getISOLanguages()));
+
+    /** The language with this tag, like "pt_br". English has one form, and Chinese one for each script. */
+    public static Optional<Language> ofTag(String typed) {
+        if (!TAG.matcher(typed.strip()).matches()) {
+            return Optional.empty();
+        }
+        ULocale read = new ULocale(typed.strip());
+        String form = read.getScript().isEmpty() ? read.getCountry() : read.getScript();
+        return Optional.of(read.getLanguage()).filter(ISO_CODES::contains).map(code -> switch (code) {
+            case "en" -> ENGLISH;
+            case "zh" -> ULocale.addLikelySubtags(read).getScript().equals("Hant") ? new Language("zh-TW") : CHINESE;
+            default -> new Language(form.isEmpty() ? code : code + "-" + form);
+        });
+    }
+
+    /** The console's language of {@code ?lang=}, else the first such one of Accept-Language, else English. */
+    public static Language choose(Optional<String> parameter, Optional<String> acceptLanguage) {
+        return Stream.concat(parameter.stream(), acceptLanguage.stream().flatMap(Language::acceptedTags))
+                .flatMap(tag -> named(tag).stream())
+                .findFirst()
+                .orElse(ENGLISH);
+    }
+
+    /** The console's language that this tag is a form of. */
+    public static Optional<Language> named(String tag) {
+        String code = tag.toLowerCase(Locale.ROOT).split("[-_;,]", 2)[0].trim();
+        return CONSOLE.stream().filter(one -> one.code().equals(code)).findFirst();
+    }
+
+    /** Best first; none for a malformed header. */
+    static Stream<String> acceptedTags(String header) {
+        try {
+            return Locale.LanguageRange.parse(header.substring(0, Math.min(header.length(), HEADER_CHARACTERS_MAX)))
+                    .stream()
+                    .filter(range -> range.getWeight() > 0)
+                    .map(Locale.LanguageRange::getRange);
+        } catch (IllegalArgumentException malformed) {
+            return Stream.empty();
+        }
+    }
+
+    /** The value in a database. Released versions stored the console's languages by name. */
+    public String stored() {
+        return equals(ENGLISH) ? "ENGLISH" : equals(CHINESE) ? "CHINESE" : tag;
+    }
+
+    public static Language ofStored(String stored) {
+        return CONSOLE.stream()
+                .filter(one -> one.stored().equals(stored))
+                .findFirst()
+                .orElse(new Language(stored));
+    }
+
+    /** Without script and region: "pt" for pt-BR. */
+    public String code() {
+        return tag.split("-", 2)[0];
     }
 
     public Locale locale() {
-        return locale;
+        return Locale.forLanguageTag(tag);
     }
 
-    /** The value for {@code lang="…"} and {@code ?lang=…}. */
-    public String tag() {
-        return tag;
+    /** For numbers and days, with the digits and the calendar that are printed on labels. */
+    ULocale formats() {
+        return new ULocale(tag + "@calendar=gregorian;numbers=latn");
     }
 
     /** The language's own name, for the language switch. */
     public String ownName() {
-        return ownName;
+        String name = nameIn(this);
+        return UCharacter.toTitleCase(name.charAt(0)) == name.charAt(0)
+                ? name
+                : name.substring(0, 1).toUpperCase(locale()) + name.substring(1);
     }
 
+    public String nameIn(Language reader) {
+        return new ULocale(code().equals("zh") ? "zh-" + script() : tag)
+                .getDisplayNameWithDialect(new ULocale(reader.tag));
+    }
+
+    /** ISO 15924, like Latn. */
+    public String script() {
+        return ULocale.addLikelySubtags(new ULocale(tag)).getScript();
+    }
+
+    /** The value for {@code dir="…"}. */
+    public String direction() {
+        return new ULocale(tag).isRightToLeft() ? "rtl" : "ltr";
+    }
+
+    /** The console's other language. */
     public Language other() {
-        return this == ENGLISH ? CHINESE : ENGLISH;
+        return equals(ENGLISH) ? CHINESE : ENGLISH;
     }
 
-    /** The language of {@code ?lang=}, else the first known one of Accept-Language, else English. */
-    public static Language choose(Optional<String> parameter, Optional<String> acceptLanguage) {
-        return parameter
-                .flatMap(Language::named)
-                .or(() -> acceptLanguage.flatMap(Language::accepted))
-                .orElse(ENGLISH);
-    }
-
-    public static Optional<Language> named(String tag) {
-        String language = tag.toLowerCase(Locale.ROOT).split("[-_;,]", 2)[0].trim();
-        return switch (language) {
-            case "en" -> Optional.of(ENGLISH);
-            case "zh" -> Optional.of(CHINESE);
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<Language> accepted(String header) {
-        try {
-            List<Locale.LanguageRange> ranges =
-                    Locale.LanguageRange.parse(header.length() > 200 ? header.substring(0, 200) : header);
-            return ranges.stream()
-                    .filter(range -> range.getWeight() > 0)
-                    .flatMap(range -> named(range.getRange()).stream())
-                    .findFirst();
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
+    /** Of these tags its own, else one of the same language, with the same script if possible. */
+    Optional<String> nearest(Collection<String> tags) {
+        if (tags.contains(tag)) {
+            return Optional.of(tag);
         }
+        return tags.stream()
+                .map(Language::new)
+                .filter(one -> one.code().equals(code()))
+                .min(Comparator.comparing((Language one) -> !one.script().equals(script()))
+                        .thenComparing(Language::tag))
+                .map(Language::tag);
+    }
+
+    @Override
+    public String toString() {
+        return tag;
     }
 }

@@ -1,19 +1,27 @@
 package com.jitrace.app.text;
 
-import java.text.MessageFormat;
+import com.ibm.icu.text.DateFormat;
+import com.ibm.icu.text.MessageFormat;
+import com.ibm.icu.util.TimeZone;
 import java.text.NumberFormat;
-import java.util.EnumMap;
-import java.util.HashMap;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.ResourceBundle;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The product's texts in one language, from one file for each area and language in {@code texts/}. A key is in one area only. */
+/** The product's texts for one reader. The console's languages have one file for each area, and a key is in one area only. */
 public final class Texts {
     static final List<String> AREAS = List.of(
             "alerts",
+            "campaigns",
             "cases",
             "catalogue",
             "checking",
@@ -46,36 +54,59 @@ public final class Texts {
             "sdk",
             "tour",
             "trade");
-    private static final Map<Language, Map<String, String>> ALL = load();
+    private static final Logger LOG = Logger.getLogger(Texts.class.getName());
 
     private final Language language;
+    private final List<Language> wanted;
     private final Map<String, String> texts;
 
-    private Texts(Language language) {
-        this.language = language;
-        this.texts = ALL.getOrDefault(language, Map.of());
+    private Texts(List<Language> wanted) {
+        this.language = Languages.best(wanted);
+        this.wanted = wanted;
+        this.texts = Languages.textsOf(language);
     }
 
+    /** In the nearest installed language. */
     public static Texts in(Language language) {
-        return new Texts(language);
+        return new Texts(List.of(language));
     }
 
-    private static Map<Language, Map<String, String>> load() {
-        ResourceBundle.Control exact =
-                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
-        Map<Language, Map<String, String>> all = new EnumMap<>(Language.class);
-        for (Language language : Language.values()) {
-            Map<String, String> texts = new HashMap<>();
-            for (String area : AREAS) {
-                ResourceBundle bundle = ResourceBundle.getBundle(
-                        "com.jitrace.app.text." + area, language.locale(), Texts.class.getClassLoader(), exact);
-                bundle.keySet().forEach(key -> texts.put(key, bundle.getString(key)));
-            }
-            all.put(language, Map.copyOf(texts));
-        }
-        return all;
+    /** For a consumer's request. A {@code ?lang=} that only repeats what the browser would get keeps the browser's further wishes. */
+    public static Texts forConsumer(Optional<String> parameter, Optional<String> acceptLanguage) {
+        Texts ofBrowser = forTags(acceptLanguage.stream().flatMap(Language::acceptedTags));
+        return parameter
+                .flatMap(tag -> Language.ofTag(tag).or(() -> Language.named(tag)))
+                .filter(chosen -> !chosen.equals(ofBrowser.language))
+                .map(chosen -> new Texts(Stream.concat(Stream.of(chosen), ofBrowser.wanted.stream())
+                        .toList()))
+                .orElse(ofBrowser);
     }
 
+    /** @param tags of the reader's languages, best first */
+    public static Texts forTags(Stream<String> tags) {
+        return new Texts(
+                tags.flatMap(tag -> Language.ofTag(tag).stream()).distinct().toList());
+    }
+
+    /**
+     * The tag of the translation that this reader gets of a brand's text; empty for the original. Languages that the reader prefers to the page's
+     * count, although they are not installed. Readers of Chinese get the original before English, because that is usually Chinese then.
+     */
+    public Optional<String> pick(Collection<String> tags) {
+        return Stream.of(
+                        wanted.stream().takeWhile(one -> !one.code().equals(language.code())),
+                        wanted.stream().filter(one -> one.code().equals(language.code())),
+                        Stream.of(language, Language.named(language.tag()).orElse(Language.ENGLISH)))
+                .flatMap(some -> some)
+                .flatMap(one ->
+                        one
+                                .nearest(tags)
+                                .filter(tag -> !one.equals(Language.CHINESE) || tag.equals(one.tag()))
+                                .stream())
+                .findFirst();
+    }
+
+    /** The installed language that the texts are in. */
     public Language language() {
         return language;
     }
@@ -90,13 +121,19 @@ public final class Texts {
         if (text == null) {
             return key;
         }
-        boolean plain = text.indexOf('{') < 0 && text.indexOf('\'') < 0;
-        return plain
-                ? text
-                : new MessageFormat(text, language.locale())
-                        .format(Stream.of(values)
-                                .map(value -> value instanceof Translated words ? words.in(language) : value)
-                                .toArray());
+        if (text.indexOf('{') < 0) {
+            return text;
+        }
+        Object[] arguments = Stream.of(values)
+                .map(value -> value instanceof Translated words ? words.in(language) : value)
+                .toArray();
+        try {
+            return new MessageFormat(text, language.formats()).format(arguments);
+        } catch (IllegalArgumentException e) {
+            // an operator's text may ask for the plural of what is no number
+            LOG.log(Level.WARNING, "the text " + key + " in " + language + " does not fit its values", e);
+            return new MessageFormat(Languages.ENGLISH_TEXTS.get(key), Locale.ENGLISH).format(arguments);
+        }
     }
 
     /** The texts whose keys begin like this, with their placeholders, for scripts that fill them in. */
@@ -109,5 +146,20 @@ public final class Texts {
     /** A number with the language's separators: 98,884. */
     public String number(long count) {
         return NumberFormat.getIntegerInstance(language.locale()).format(count);
+    }
+
+    /** Like "October 5, 2026". */
+    public String day(LocalDate day) {
+        return written(day, DateFormat.getDateInstance(DateFormat.LONG, language.formats()));
+    }
+
+    /** Like "October 2026". */
+    public String month(YearMonth month) {
+        return written(month.atDay(1), DateFormat.getInstanceForSkeleton(DateFormat.YEAR_MONTH, language.formats()));
+    }
+
+    private static String written(LocalDate day, DateFormat format) {
+        format.setTimeZone(TimeZone.GMT_ZONE);
+        return format.format(day.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.text;
 
 import java.util.function.Function;
 
-/** Words that are in none of the product's files of texts, in each of its languages. As an argument of a text they take that text's language. */
+/** Words that are in none of the product's files of texts, in each of the console's languages. As an argument of a text they take that text's language. */
 public record Translated(String english, String chinese) {
     public static Translated by(Function<Language, String> words) {
         return new Translated(words.apply(Language.ENGLISH), words.apply(Language.CHINESE));
@@ -14,10 +14,7 @@ public record Translated(String english, String chinese) {
     }
 
     public String in(Language language) {
-        return switch (language) {
-            case ENGLISH -> english;
-            case CHINESE -> chinese;
-        };
+        return language.code().equals(Language.CHINESE.code()) ? chinese : english;
     }
 
     /** English, for programs and logs. */

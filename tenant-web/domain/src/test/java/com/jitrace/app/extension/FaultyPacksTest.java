@@ -59,36 +59,58 @@ class FaultyPacksTest {
             Instant.EPOCH,
             LocalDate.EPOCH);
     /** The methods that are called after the start. */
-    private static final Map<String, BiConsumer<PackCalls, PackItem>> CALLS = Map.of(
-            "checkTogether",
-            (calls, item) -> assertThat(calls.checkProduct(item.pack().productFields(), Map.of()))
-                    .map(Problem::code)
-                    .containsExactly(PackCalls.NOT_CHECKED),
-            "checkStep",
-            (calls, item) -> assertThat(calls.checkStep(item, STEP))
-                    .map(PackFinding::severity)
-                    .containsExactly(Finding.Severity.WARN),
-            "reactTo",
-            (calls, item) ->
-                    assertThat(calls.reactTo(item)).map(PackFinding::code).containsExactly(PackCalls.NOT_CHECKED),
-            "verdictReasons",
-            (calls, item) -> assertThat(calls.verdictReasons(item))
-                    .map(PackFinding::severity)
-                    .containsExactly(Finding.Severity.NOTE),
-            "consumerSections",
-            (calls, item) -> assertThat(calls.consumerSections(item, List.of())).isEmpty(),
-            "electronicLabel",
-            (calls, item) -> assertThat(calls.electronicLabel(item, List.of())).isEmpty(),
-            "passportDocument",
-            (calls, item) -> assertThat(calls.passportDocument(
-                            item.pack(), "flat", new PassportView("", "", "item", false, Instant.EPOCH, Values.NONE)))
-                    .isEmpty(),
-            "labelLines",
-            (calls, item) -> assertThat(calls.labelLines(item, Locale.ENGLISH)).isEmpty(),
-            "reportRows",
-            (calls, item) -> assertThat(calls.reportRows(
-                            item, new Report("r", "r", List.of("c")), new Report.Goods("A/1", 1), Locale.ENGLISH))
-                    .isEmpty());
+    private static final Map<String, BiConsumer<PackCalls, PackItem>> CALLS = Map.ofEntries(
+            Map.entry(
+                    "checkTogether",
+                    (calls, item) -> assertThat(calls.checkProduct(item.pack().productFields(), Map.of()))
+                            .map(Problem::code)
+                            .containsExactly(PackCalls.NOT_CHECKED)),
+            Map.entry(
+                    "checkStep",
+                    (calls, item) -> assertThat(calls.checkStep(item, STEP))
+                            .map(PackFinding::severity)
+                            .containsExactly(Finding.Severity.WARN)),
+            Map.entry(
+                    "reactTo",
+                    (calls, item) -> assertThat(calls.reactTo(item))
+                            .map(PackFinding::code)
+                            .containsExactly(PackCalls.NOT_CHECKED)),
+            Map.entry(
+                    "verdictReasons",
+                    (calls, item) -> assertThat(calls.verdictReasons(item))
+                            .map(PackFinding::severity)
+                            .containsExactly(Finding.Severity.NOTE)),
+            Map.entry(
+                    "consumerSections",
+                    (calls, item) ->
+                            assertThat(calls.consumerSections(item, List.of())).isEmpty()),
+            Map.entry(
+                    "electronicLabel",
+                    (calls, item) ->
+                            assertThat(calls.electronicLabel(item, List.of())).isEmpty()),
+            Map.entry(
+                    "passportDocument",
+                    (calls, item) -> assertThat(calls.passportDocument(
+                                    item.pack(),
+                                    "flat",
+                                    new PassportView("", "", "item", false, Instant.EPOCH, Values.NONE)))
+                            .isEmpty()),
+            Map.entry(
+                    "labelLines",
+                    (calls, item) ->
+                            assertThat(calls.labelLines(item, Locale.ENGLISH)).isEmpty()),
+            Map.entry(
+                    "reportRows",
+                    (calls, item) -> assertThat(calls.reportRows(
+                                    item,
+                                    new Report("r", "r", List.of("c")),
+                                    new Report.Goods("A/1", 1),
+                                    Locale.ENGLISH))
+                            .isEmpty()),
+            Map.entry(
+                    "labelVintage",
+                    (calls, item) -> assertThat(calls.labelVintage(item)).isEmpty()),
+            Map.entry("requiresQrCode", PackCalls::requiresQrCode));
 
     private final PackRunner runner = new PackRunner(Clock.systemUTC());
     private final Semaphore end = new Semaphore(0);

@@ -117,7 +117,7 @@ class PlacesTest {
     @Test
     void theTablesAreTheOnesThatTheManifestNames() throws Exception {
         String manifest = new String(bytes("places.sha256"), StandardCharsets.US_ASCII);
-        assertThat(manifest.lines()).hasSize(4);
+        assertThat(manifest.lines()).hasSize(5);
         for (String line : manifest.lines().toList()) {
             String[] parts = line.split(" {2}");
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes(parts[1]));

@@ -29,8 +29,9 @@ class PaperTest {
     void whatNoFontHasIsSeenAsABox() throws IOException {
         assertThat(read(drawn("smile 😀 end"))).contains("smile □ end");
         assertThat(read(drawn("one family 👨‍👩‍👧 here"))).contains("one family □ here");
-        assertThat(read(drawn("مرحبا end"))).contains("□□□□□ end");
-        assertThat(read(drawn("한국 end"))).contains("□□ end");
+        assertThat(read(drawn("مرحبا end"))).contains("مرحبا");
+        assertThat(read(drawn("한국 end"))).contains("한국 end");
+        assertThat(read(drawn("ไทย end"))).contains("□□□ end");
     }
 
     @Test

@@ -15,7 +15,7 @@ class ItemNumbersTest {
         for (int round = 0; round < 500; round++) {
             int first = chance.nextInt(CODES_IN_A_BATCH_MAX >> chance.nextInt(26));
             ItemNumbers items = new ItemNumbers("7F3KQ", first, first + chance.nextInt(3) * 700);
-            for (Language language : Language.values()) {
+            for (Language language : Language.CONSOLE) {
                 assertThat(ItemNumbers.read(items.in(Texts.in(language)))).contains(items);
             }
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.monitoring.Monitoring;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,6 +38,7 @@ class PreparingNode {
 
     void prepare() {
         LOG.log(Level.INFO, "{0}", settings);
+        Languages.install(settings.home().resolve("languages")).forEach(LOG::warning);
         // This first call makes the server start the chain before ApplicationStart. It ends them in reverse order, so
         // the threads have ended when the chain closes. @DependsOn cannot say so: the chain's bean is in this module
         // on Payara Micro and in another one in the EAR, and a name that does not fit ends the deployment.

@@ -18,6 +18,7 @@ import com.jitrace.app.pdf.Attachment;
 import com.jitrace.app.pdf.Paper;
 import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.gateway.StateProof;
@@ -46,7 +47,8 @@ public class CertificatePdf {
     }
 
     /** Refuses in the second before the published log shows the last act: the attached proof would contradict the paper. */
-    OwnerAnswer<byte[]> draw(OwnableItem item, Owner owner, Texts text) {
+    OwnerAnswer<byte[]> draw(OwnableItem item, Owner owner, Texts chosen) {
+        Texts text = About.canPrint(chosen.language().script()) ? chosen : Texts.in(Language.ENGLISH);
         ProvableVerdict answer =
                 verifying.verifyToProve(Optional.empty(), item.verdict().code(), Optional.empty());
         Optional<Proof> proof = proving.prove(answer);
@@ -61,7 +63,7 @@ public class CertificatePdf {
         try (Paper paper =
                 Paper.begin(new About(title, text.language().locale(), item.now(), verdict.brand()), clock)) {
             String product = verdict.productAsReleased()
-                    .map(sheet -> sheet.words(text.language().tag()).name())
+                    .map(sheet -> sheet.words(text).name())
                     .orElse("");
             paper.cover(verdict.brand(), text.say("m.certificate"), product, photo(item, product));
             paper.head(

@@ -61,7 +61,7 @@ record ContactRows(Session session) {
                 row.getString("address"),
                 row.getString("recipient"),
                 row.getString("token"),
-                Language.valueOf(row.getString("language")),
+                Language.ofStored(row.getString("language")),
                 row.getBoolean("confirmed"),
                 row.getBoolean("news"));
     }
@@ -92,11 +92,11 @@ record ContactRows(Session session) {
                                 address,
                                 recipient,
                                 known.map(Contact::token).orElse(newToken),
-                                language.name(),
+                                language.stored(),
                                 confirmed,
                                 news,
                                 item.now()),
-                        language.name())
+                        language.stored())
                 .execute(session);
         return Sql.of("SELECT * FROM owner_contact WHERE ? AND recipient = ? FOR UPDATE", about(item.name()), recipient)
                 .list(session, ContactRows::contact)

@@ -67,7 +67,7 @@ class MessageWording {
         String key = "owner-message." + topic.kind();
         String product = model.batch(session, to.item().batch())
                 .flatMap(batch -> catalogue.find(session, batch.productId()))
-                .map(found -> found.sheet().words(to.language().tag()).name())
+                .map(found -> found.sheet().words(text).name())
                 .orElse(brand);
         return switch (topic.kind()) {
             case RECALL ->
@@ -90,7 +90,7 @@ class MessageWording {
     private String notice(Session session, RecallFlag flag, Language language) {
         return documents
                 .document(session, flag.doc())
-                .map(json -> RecallNotice.of(json).in(language.tag()))
+                .map(json -> RecallNotice.of(json).in(Texts.in(language)))
                 .map(notice -> " " + notice.reason() + " · " + notice.remedy())
                 .orElse("");
     }

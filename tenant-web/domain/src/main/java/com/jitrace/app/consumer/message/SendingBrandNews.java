@@ -60,7 +60,7 @@ public class SendingBrandNews {
 
     private Optional<CareRefusal> queue(Session session, NewsDraft draft) {
         String product = Sql.ascii(draft.product().orElse("").strip());
-        String language = draft.language().map(Language::name).orElse("");
+        String language = draft.language().map(Language::stored).orElse("");
         List<String> content =
                 List.of(product, language, draft.title().strip(), draft.text().strip());
         List<List<String>> lately = Sql.of(

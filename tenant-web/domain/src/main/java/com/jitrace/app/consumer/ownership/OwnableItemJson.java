@@ -53,8 +53,8 @@ public final class OwnableItemJson {
                 .add("brand", verdict.brand())
                 .add("sold", verdict.standing().status().equals(ItemState.SOLD));
         verdict.productAsReleased().ifPresent(sheet -> {
-            json.add("product", sheet.words(language.tag()).name())
-                    .add("signs", JsonFactory.array(sheet.words(language.tag()).signs()));
+            json.add("product", sheet.words(wording.text()).name())
+                    .add("signs", JsonFactory.array(sheet.words(wording.text()).signs()));
             sheet.pictures().stream()
                     .findFirst()
                     .ifPresent(hash ->

@@ -58,7 +58,7 @@ public class CapturingVerdicts {
         JsonObject proved = VerdictJson.of(verdict, proof(answer), language);
         byte[] bundle = Bundle.of(gtin.orElse(""), proving.genesis(), succession(), proved);
         return new Fixed(
-                verdict.state().name(), new Answered(language.tag(), GivenAnswer.inAllLanguages(verdict), bundle));
+                verdict.state().name(), new Answered(language.tag(), GivenAnswer.toKeep(verdict, language), bundle));
     }
 
     /** The proof, if the node can create one. A report is stored without it otherwise, and its PDF says so. */

@@ -66,18 +66,21 @@ record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> n
                 verdict.record().checkedAt());
     }
 
-    /** The texts of a verdict in every language of the product, as JSON for the database. */
-    static String inAllLanguages(Verdict verdict) {
+    /** The texts of a verdict in the console's languages and the consumer's, as JSON for the database. */
+    static String toKeep(Verdict verdict, Language read) {
         JsonObjectBuilder all = JsonFactory.object();
-        for (Language language : Language.values()) {
+        for (Language language : Stream.concat(Language.CONSOLE.stream(), Stream.of(read))
+                .distinct()
+                .toList()) {
             all.add(language.tag(), of(verdict, language).json());
         }
         return all.build().toString();
     }
 
-    /** Reads the JSON of {@link #inAllLanguages}. */
+    /** Reads the JSON of {@link #toKeep}; in English for a language that was not kept. */
     static GivenAnswer read(String kept, Language language) {
-        JsonObject json = JsonFactory.read(kept).getJsonObject(language.tag());
+        JsonObject all = JsonFactory.read(kept);
+        JsonObject json = all.getJsonObject((all.containsKey(language.tag()) ? language : Language.ENGLISH).tag());
         Map<String, String> texts = new TreeMap<>();
         json.getJsonObject("texts").forEach((name, value) -> texts.put(name, ((JsonString) value).getString()));
         return new GivenAnswer(

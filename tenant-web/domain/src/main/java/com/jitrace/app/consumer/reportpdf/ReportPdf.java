@@ -122,8 +122,8 @@ final class ReportPdf {
     /** The language in which the consumer read the verdict, if it is not the PDF's. */
     private Optional<Language> otherLanguage() {
         return file.answered()
-                .flatMap(kept -> Language.named(kept.language()))
-                .filter(read -> read != wanted.language());
+                .flatMap(kept -> Language.ofTag(kept.language()))
+                .filter(read -> !read.equals(wanted.language()) && About.canPrint(read.script()));
     }
 
     private void reported(Paper paper) {

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -16,7 +17,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -129,6 +129,6 @@ public class Linking {
     }
 
     private static List<String> languages() {
-        return Arrays.stream(Language.values()).map(Language::tag).toList();
+        return Languages.all().stream().map(Language::tag).toList();
     }
 }

@@ -12,6 +12,8 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.LabelAddress;
+import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -21,6 +23,7 @@ import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.PhraseBook;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Asks a brand's packs about a checked item. */
 @ApplicationScoped
@@ -42,6 +46,7 @@ public class AskingPacks {
     private final ItemContexts contexts;
     private final PackCalls calls;
     private final PackLabels labels;
+    private final BrandPhrases phrases;
 
     @Inject
     AskingPacks(
@@ -49,7 +54,9 @@ public class AskingPacks {
             Organisations organisations,
             ItemContexts contexts,
             PackCalls calls,
-            PackLabels labels) {
+            PackLabels labels,
+            BrandPhrases phrases) {
+        this.phrases = phrases;
         this.databases = databases;
         this.organisations = organisations;
         this.contexts = contexts;
@@ -74,6 +81,7 @@ public class AskingPacks {
                                 session, query, item.ref(), List.of(new Run.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
+                .map(one -> one.translatedBy(values -> phrases.of(item.brand(), values)))
                 .toList();
         List<PackFinding> findings = items.stream()
                 .flatMap(one -> calls.verdictReasons(one).stream())
@@ -112,10 +120,37 @@ public class AskingPacks {
         List<LabelledValue> further = labels.of(packs, furtherValues(verdict, packs), language);
         if (!further.isEmpty()) {
             sections.add(new ShownSection(
-                    Texts.in(language).say("packs.own"), language.tag(), List.of(new ShownSection.Rows(further))));
+                    Texts.in(language).say("packs.own"),
+                    language.tag(),
+                    List.of(new ShownSection.Rows(translated(brand, further, Texts.in(language))))));
         }
         return new PackContent(
-                packs.notSwitchedOff(), sections, stepLabels(brand, verdict, language), Optional.empty());
+                packs.notSwitchedOff(),
+                sections,
+                stepLabels(brand, verdict, language),
+                Optional.empty(),
+                electronicLabel(items));
+    }
+
+    private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
+        PhraseBook book = phrases.of(
+                brand,
+                rows.stream()
+                        .flatMap(row -> Stream.of(row.label(), row.value()))
+                        .toList());
+        return rows.stream()
+                .map(row -> new LabelledValue(book.say(row.label(), reader), book.say(row.value(), reader)))
+                .toList();
+    }
+
+    private Optional<LabelAddress> electronicLabel(List<PackItem> items) {
+        return items.stream()
+                .filter(item -> !calls.electronicLabel(item, List.of())
+                        .orElse(List.of())
+                        .isEmpty())
+                .findFirst()
+                .map(item ->
+                        LabelAddress.of(item.context(), calls.labelVintage(item).orElse("")));
     }
 
     /** The own fields that the brand shows, and the product's values of packs that are gone, unless it had switched them off. */
@@ -157,9 +192,8 @@ public class AskingPacks {
             databases
                     .read(brand, session -> Opening.read(session, documents))
                     .forEach(opening -> StepDocument.of(opening)
-                            .ifPresent(document -> all.put(
-                                    opening.commitment(),
-                                    labels.ofStep(document.step()).in(language))));
+                            .ifPresent(document ->
+                                    all.put(opening.commitment(), labels.ofStep(document.step(), language))));
         }
         return all;
     }

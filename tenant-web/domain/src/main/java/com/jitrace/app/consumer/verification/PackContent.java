@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.goods.context.LabelAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +18,12 @@ public record PackContent(
         List<PackDescription> withPanels,
         List<ShownSection> sections,
         Map<String, String> stepLabels,
-        Optional<String> passport) {
-    public static final PackContent NONE = new PackContent(List.of(), List.of(), Map.of(), Optional.empty());
+        Optional<String> passport,
+        Optional<LabelAddress> electronicLabel) {
+    public static final PackContent NONE =
+            new PackContent(List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     public PackContent withPassport(Optional<String> path) {
-        return new PackContent(withPanels, sections, stepLabels, path);
+        return new PackContent(withPanels, sections, stepLabels, path, electronicLabel);
     }
 }

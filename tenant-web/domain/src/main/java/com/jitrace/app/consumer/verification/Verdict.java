@@ -7,7 +7,7 @@ import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -171,9 +171,11 @@ public record Verdict(
             this(scope, subject, reason, remedy, Map.of());
         }
 
-        Recall in(Language language) {
-            RecallNotice words = translations.get(language.tag());
-            return words == null ? this : new Recall(scope, subject, words.reason(), words.remedy());
+        Recall in(Texts reader) {
+            return reader.pick(translations.keySet())
+                    .map(translations::get)
+                    .map(words -> new Recall(scope, subject, words.reason(), words.remedy()))
+                    .orElse(this);
         }
     }
 

@@ -95,7 +95,7 @@ public final class VerdictJson {
                         .add("pack", finding.pack())
                         .add("severity", finding.severity().name())
                         .add("code", finding.code())
-                        .add("detail", finding.text().in(language))));
+                        .add("detail", finding.in(Texts.in(language)))));
         return all;
     }
 

@@ -2,23 +2,23 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The texts of a verdict in one language, for pages and JSON. */
 public record Wording(Verdict verdict, Texts text) {
+    private static final int COMPARISON_PLACE = 4;
+
     /** red, amber, green, blue or grey. An item that a pack advises against is at least amber. */
     public String colour() {
         String colour = variant().colour();
@@ -38,6 +38,23 @@ public record Wording(Verdict verdict, Texts text) {
                         .contains(variant());
     }
 
+    /** Whether the answer, a pack or a note advises caution. */
+    public boolean warns() {
+        return List.of("red", "amber").contains(colour())
+                || verdict.packs().findings().stream().anyMatch(finding -> !finding.isNote())
+                || verdict.label().isExpired()
+                || Stream.of(VerdictRules.PART_HELD, VerdictRules.PART_RECALLED, VerdictRules.PARTNER_ENDED)
+                        .anyMatch(verdict::isSaid)
+                || verdict.inside().stream().anyMatch(part -> part.condition() != ShownPart.Condition.IN_ORDER)
+                || verdict.record().waiting().contains("recall");
+    }
+
+    /** Whether it has neither a warning nor a doubt. */
+    public boolean isGoodNews() {
+        return !warns()
+                && (colour().equals("green") || isReassuring() || variant().equals(Variant.ofSale(verdict)));
+    }
+
     /** Whether the consumer's place is all that a green answer lacks. */
     public boolean isOnlyPlaceOpen() {
         return variant().equals(Variant.ON_RECORD) && !verdict.packs().adviseAgainst();
@@ -52,7 +69,7 @@ public record Wording(Verdict verdict, Texts text) {
         return Stream.concat(
                         verdict.packs().findings().stream()
                                 .filter(finding -> !finding.isNote())
-                                .map(finding -> finding.text().in(text.language())),
+                                .map(finding -> finding.in(text)),
                         ownNotes().stream())
                 .toList();
     }
@@ -163,7 +180,7 @@ public record Wording(Verdict verdict, Texts text) {
         }
         return Optional.of(
                 first.equals(standing.firstMonth())
-                        ? text.say("checks.since-month", standing.checks(), month(YearMonth.parse(first)))
+                        ? text.say("checks.since-month", standing.checks(), text.month(YearMonth.parse(first)))
                         : text.say("checks.since-day", standing.checks(), day(LocalDate.parse(first))));
     }
 
@@ -171,7 +188,18 @@ public record Wording(Verdict verdict, Texts text) {
         return Variant.of(verdict);
     }
 
+    /** Each text of a verdict can use {4}: the sentence that says what to compare, by what the page shows. */
     private Object[] values(Variant variant) {
+        Optional<ProductData> product = verdict.productAsReleased();
+        boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent();
+        boolean signs =
+                product.filter(sheet -> !sheet.words(text).signs().isEmpty()).isPresent();
+        Object[] values = Arrays.copyOf(ownValues(variant), COMPARISON_PLACE + 1);
+        values[COMPARISON_PLACE] = text.say("compare.with" + (photo ? ".photo" : "") + (signs ? ".signs" : ""));
+        return values;
+    }
+
+    private Object[] ownValues(Variant variant) {
         if (variant.isAboutChecks()) {
             return repeated(verdict.standing());
         }
@@ -181,9 +209,7 @@ public record Wording(Verdict verdict, Texts text) {
                         ? new Object[] {verdict.standing().checksSinceSale()}
                         : sale();
             case RECALLED ->
-                verdict.recall()
-                        .map(recall -> recall(recall.in(text.language())))
-                        .orElseGet(() -> new Object[] {"", "", ""});
+                verdict.recall().map(recall -> recall(recall.in(text))).orElseGet(() -> new Object[] {"", "", ""});
             case MISMATCH ->
                 new Object[] {
                     verdict.argumentOf(VerdictRules.CONSUMED), verdict.brand(), place(verdict.place()), expiry()
@@ -208,7 +234,7 @@ public record Wording(Verdict verdict, Texts text) {
     }
 
     private Object[] repeated(Verdict.Standing standing) {
-        String month = standing.firstMonth().isEmpty() ? "" : month(YearMonth.parse(standing.firstMonth()));
+        String month = standing.firstMonth().isEmpty() ? "" : text.month(YearMonth.parse(standing.firstMonth()));
         return new Object[] {standing.checks(), standing.regions(), month, verdict.brand()};
     }
 
@@ -301,15 +327,7 @@ public record Wording(Verdict verdict, Texts text) {
     }
 
     public String day(LocalDate date) {
-        return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
-                .withLocale(text.language().locale())
-                .format(date);
-    }
-
-    private String month(YearMonth month) {
-        Locale locale = text.language().locale();
-        String pattern = text.language() == Language.CHINESE ? "uuuu年M月" : "MMMM uuuu";
-        return DateTimeFormatter.ofPattern(pattern, locale).format(month);
+        return text.day(date);
     }
 
     /** Removes the final full stop, because the surrounding sentence has its own. */

@@ -37,7 +37,7 @@ public record BrandText(String greeting, String care, String link) {
         return faults;
     }
 
-    private static boolean isHttps(String link) {
+    public static boolean isHttps(String link) {
         try {
             URI uri = URI.create(link);
             return "https".equals(uri.getScheme()) && uri.getHost() != null && uri.getUserInfo() == null;

@@ -188,6 +188,11 @@ public class DescribingProducts {
             Versions.product(session, gtin)
                     .ifPresent(known -> all.putAll(known.sheet().translations()));
             all.putAll(translations);
+            all.values().removeIf(Translation.NONE::equals);
+            if (all.size() > ProductData.LANGUAGES_MAX) {
+                return new Faulty(
+                        List.of(FieldFault.of("translations", "translation.too-many", ProductData.LANGUAGES_MAX)));
+            }
             held.keySet().forEach(hash -> files.name(session, hash));
             return use.of(session, gtin, draft.sheet(held, all));
         });

@@ -8,6 +8,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Manages a brand's own text on the pages of its items, in several languages. */
@@ -75,8 +78,14 @@ public class PresentingBrand {
     }
 
     private static BrandLook readLook(Session session) {
-        return Sql.of("SELECT colour, logo FROM brand_colour")
-                .list(session, row -> new BrandLook(new BrandColour(row.getString(1)), row.getString(2)))
+        return Sql.of("SELECT colour, IF(accent = '', colour, accent), logo, blocks FROM brand_colour")
+                .list(
+                        session,
+                        row -> new BrandLook(
+                                new BrandColour(row.getString(1)),
+                                new BrandColour(row.getString(2)),
+                                row.getString(3),
+                                PageBlock.inOrder(row.getString(4))))
                 .stream()
                 .findFirst()
                 .orElse(BrandLook.PLAIN);
@@ -106,31 +115,35 @@ public class PresentingBrand {
         });
     }
 
+    /** Stores its colours and order; the logo stays. */
     @Allowed(Role.BRAND_ADMIN)
-    public void keep(BrandColour colour) {
+    public void keep(BrandLook look) {
         OrganisationId brand = user.required().organisation();
         databases.of(brand, session -> {
             Sql.of(
-                            "INSERT INTO brand_colour (id, colour) VALUES (1, ?) ON DUPLICATE KEY UPDATE colour = VALUES(colour)",
-                            colour.hex())
+                            "INSERT INTO brand_colour (id, colour, accent, blocks) VALUES (1, ?, ?, ?) ON DUPLICATE KEY UPDATE colour = VALUES(colour), accent = VALUES(accent), blocks = VALUES(blocks)",
+                            look.colour().hex(),
+                            look.accent().hex(),
+                            look.blocks().stream().map(PageBlock::name).collect(Collectors.joining(",")))
                     .execute(session);
             return true;
         });
     }
 
-    /** A brand's text in this language, or in another one that the brand has. */
-    public Optional<Shown> read(OrganisationId brand, String language) {
-        return choose(all(brand), language);
+    /** A brand's text in the reader's language, or in another one that the brand has. */
+    public Optional<Shown> read(OrganisationId brand, Texts reader) {
+        return choose(all(brand), reader);
     }
 
-    static Optional<Shown> choose(Map<String, BrandText> words, String language) {
-        return Optional.ofNullable(words.get(language))
-                .filter(text -> !text.isEmpty())
-                .map(text -> new Shown(language, text))
-                .or(() -> words.entrySet().stream()
-                        .filter(entry -> !entry.getValue().isEmpty())
-                        .findFirst()
-                        .map(entry -> new Shown(entry.getKey(), entry.getValue())));
+    static Optional<Shown> choose(Map<String, BrandText> words, Texts reader) {
+        List<String> filled = words.entrySet().stream()
+                .filter(one -> !one.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        return reader.pick(filled)
+                .or(() -> Texts.in(Language.ENGLISH).pick(filled))
+                .or(() -> filled.stream().findFirst())
+                .map(tag -> new Shown(tag, words.getOrDefault(tag, BrandText.NONE)));
     }
 
     private Map<String, BrandText> all(OrganisationId brand) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
@@ -41,6 +43,7 @@ public record ProductData(
     public static final int VENDORS_MAX = 30;
     public static final int LINKS_MAX = 20;
     public static final int MEDIA_MAX = 8;
+    public static final int LANGUAGES_MAX = 40;
     private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
 
     /**
@@ -127,9 +130,19 @@ public record ProductData(
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** What a reader of this language reads. */
-    public Translation words(String language) {
-        return translations.getOrDefault(language, Translation.NONE).or(new Translation(name, description, signs));
+    /** What this reader reads. */
+    public Translation words(Texts reader) {
+        return reader.pick(translations.keySet())
+                .map(translations::get)
+                .orElse(Translation.NONE)
+                .or(new Translation(name, description, signs));
+    }
+
+    /** What these words leave empty stays as it is in that language. */
+    ProductData withWords(Language language, Translation words) {
+        Map<String, Translation> all = new TreeMap<>(translations);
+        all.merge(language.tag(), words, (stored, given) -> given.or(stored));
+        return new ProductData(name, description, attributes, pictures, signs, vendors, links, media, all);
     }
 
     /** Product data without documents and videos. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -116,6 +117,9 @@ public class ExportingCodes implements Decidable {
     @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
         CodeExport export = CodeExport.read(request.content());
+        if (export.secret()) {
+            HiddenCodeRanges.add(session, export.ref(), export.first(), export.last());
+        }
         Job job = jobs.start(
                 session,
                 new com.jitrace.app.organisation.job.JobRequest(

@@ -2,30 +2,23 @@ package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.extension.ShownSection;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
-import com.jitrace.spi.PackTexts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Asks a brand's packs what a product's printed and electronic labels say. A label is whole or not given at all, because the law may ask for each part. */
+/** Asks a brand's packs what a product's printed label says. A label is whole or not given at all, because the law may ask for each part. */
 @ApplicationScoped
 public class ProductLabels {
     /** The GS1 prefixes 680, 681 and 690 to 699. */
     private static final Pattern OF_GS1_CHINA = Pattern.compile(".6(8[01]|9).*");
-
-    /** @param languages all in which it can be read */
-    public record ElectronicLabel(
-            String product, List<ShownSection> sections, List<Locale> languages, boolean failed) {}
 
     private final Databases databases;
     private final Catalogue catalogue;
@@ -48,7 +41,12 @@ public class ProductLabels {
 
     /** In Chinese for a GTIN from GS1 China, else in English; empty when a pack fails. */
     public Optional<List<String>> printedLines(OrganisationId brand, String gtin) {
-        Language language = OF_GS1_CHINA.matcher(gtin).matches() ? Language.CHINESE : Language.ENGLISH;
+        return printedLines(brand, gtin, Optional.empty());
+    }
+
+    /** The same in a design's language, if it has one. */
+    public Optional<List<String>> printedLines(OrganisationId brand, String gtin, Optional<Language> chosen) {
+        Language language = chosen.orElse(OF_GS1_CHINA.matcher(gtin).matches() ? Language.CHINESE : Language.ENGLISH);
         List<Optional<List<String>>> answers = items(brand, gtin).stream()
                 .map(item -> calls.labelLines(item, language.locale()))
                 .toList();
@@ -57,28 +55,6 @@ public class ProductLabels {
                 : Optional.of(answers.stream()
                         .flatMap(lines -> lines.orElseThrow().stream())
                         .toList());
-    }
-
-    /** Empty when no pack has one for the product. */
-    public Optional<ElectronicLabel> electronic(OrganisationId brand, String gtin, List<Locale> wanted) {
-        List<PackItem> items = items(brand, gtin);
-        List<Optional<List<ShownSection>>> answers =
-                items.stream().map(item -> calls.electronicLabel(item, wanted)).toList();
-        boolean failed = answers.stream().anyMatch(Optional::isEmpty);
-        List<ShownSection> sections = failed
-                ? List.of()
-                : answers.stream().flatMap(some -> some.orElseThrow().stream()).toList();
-        return sections.isEmpty() && !failed
-                ? Optional.empty()
-                : Optional.of(new ElectronicLabel(
-                        items.getFirst().context().product().name(),
-                        sections,
-                        items.stream()
-                                .flatMap(item -> item.pack().texts().stream())
-                                .map(PackTexts::language)
-                                .distinct()
-                                .toList(),
-                        failed));
     }
 
     private List<PackItem> items(OrganisationId brand, String gtin) {

@@ -4,12 +4,15 @@ import com.jitrace.app.label.PageGrid;
 import com.jitrace.app.label.Resolution;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,7 +20,8 @@ import java.util.stream.Collectors;
  * How a brand's labels look, as it was typed; see {@link #faults}.
  *
  * @param width of a roll's label, in millimetres like the height
- * @param english the call to scan, or ""
+ * @param english the call to scan, in the design's language if it has one; or ""
+ * @param language of the captions, the product's name and the packs' lines
  */
 public record LabelDesign(
         String name,
@@ -28,7 +32,8 @@ public record LabelDesign(
         Symbology symbol,
         Set<LabelPart> parts,
         String english,
-        String chinese) {
+        String chinese,
+        Optional<Language> language) {
     public static final int NAME_CHARACTERS_MAX = 60;
     public static final int WORDS_CHARACTERS_MAX = 200;
     public static final int SIDE_MM_MIN = 10;
@@ -63,6 +68,38 @@ public record LabelDesign(
         parts = Set.copyOf(parts);
     }
 
+    /** A design in the console's languages. */
+    public LabelDesign(
+            String name,
+            LabelStock stock,
+            int width,
+            int height,
+            int dpi,
+            Symbology symbol,
+            Set<LabelPart> parts,
+            String english,
+            String chinese) {
+        this(name, stock, width, height, dpi, symbol, parts, english, chinese, Optional.empty());
+    }
+
+    /** The same in a language. While both calls are the standard ones, they give way to that language's. */
+    public LabelDesign in(Optional<Language> chosen) {
+        Optional<String> call = chosen.filter(
+                        any -> english.equals(STANDARD.english) && chinese.equals(STANDARD.chinese))
+                .map(one -> Texts.in(one).say("labels.call"));
+        return new LabelDesign(
+                name,
+                stock,
+                width,
+                height,
+                dpi,
+                symbol,
+                parts,
+                call.orElse(english),
+                call.isPresent() ? "" : chinese,
+                chosen);
+    }
+
     private static String oneLine(String typed) {
         return typed.replaceAll("[\\p{Cc}\\p{Cs}\\s]+", " ").strip();
     }
@@ -93,6 +130,9 @@ public record LabelDesign(
                 faults.add(FieldFault.of(words.getKey(), "labels.words-bad", WORDS_CHARACTERS_MAX));
             }
         }
+        if (language.filter(one -> !typesetter.canPrint(one.ownName())).isPresent()) {
+            faults.add(FieldFault.of("language", "labels.language-bad"));
+        }
         return faults;
     }
 
@@ -107,6 +147,7 @@ public record LabelDesign(
                 .with("parts", parts.stream().map(LabelPart::name).sorted().toList())
                 .with("english", english)
                 .with("chinese", chinese)
+                .withText("language", language.map(Language::tag))
                 .toString();
     }
 
@@ -121,6 +162,7 @@ public record LabelDesign(
                 Symbology.valueOf(json.text("symbol")),
                 json.texts("parts").stream().map(LabelPart::valueOf).collect(Collectors.toSet()),
                 json.text("english"),
-                json.text("chinese"));
+                json.text("chinese"),
+                json.optionalText("language").map(Language::new));
     }
 }

@@ -6,6 +6,8 @@ import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.label.ZplLabels;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -196,7 +198,9 @@ final class LayoutSearch {
 
     /** In the languages in which the design has words; in English if it has none. */
     private List<String> inItsLanguages(String key) {
-        Translated words = Translated.of(key);
+        Translated words = new Translated(
+                Texts.in(design.language().orElse(Language.ENGLISH)).say(key),
+                Texts.in(Language.CHINESE).say(key));
         if (design.chinese().isEmpty()) {
             return List.of(words.english());
         }

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -69,8 +70,11 @@ public class ProofingLabels {
             return LabelProof.Unprintable.of("lot", "labels.lot-unknown", lotName);
         }
         OrganisationId brand = unitOfWork.user().organisation();
-        LabelProof proof = packs.printedLines(brand, product.gtin())
-                .map(lines -> proof(design, product.name(), product.gtin(), lot.get(), lines))
+        String name = design.language()
+                .map(one -> product.sheet().words(Texts.in(one)).name())
+                .orElse(product.name());
+        LabelProof proof = packs.printedLines(brand, product.gtin(), design.language())
+                .map(lines -> proof(design, name, product.gtin(), lot.get(), lines))
                 .orElseGet(() -> LabelProof.Unprintable.of("", "packs.label-failed"));
         return proof instanceof LabelProof.Printable fits
                         && !design.symbol().isQr()

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.printing;
 
+import com.jitrace.app.goods.hidden.HiddenCodeRanges;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
@@ -8,6 +10,7 @@ import com.jitrace.app.organisation.job.Jobs;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -44,6 +47,14 @@ class ApprovingPrints implements Decidable {
     }
 
     Executed start(PrintOrderRows rows, PrintOrder order) {
+        if (order.hasHiddenCodes()) {
+            List<Pieces.Stretch> items = order.items().stretches();
+            HiddenCodeRanges.add(
+                    rows.session(),
+                    items.getFirst().ref(),
+                    items.getFirst().span().first(),
+                    items.getLast().span().last());
+        }
         String job = jobs.start(rows.session(), order.writing()).id();
         rows.update(order.id(), "job_id = ?, download_open = 1", job);
         return new Executed("job:" + job);

@@ -52,7 +52,7 @@ public class PublishingLegalPages {
     public Optional<LegalText> find(LegalKind kind, Language language) {
         return published.get().stream()
                 .filter(text -> text.kind() == kind)
-                .max(Comparator.comparing(text -> text.language() == language));
+                .max(Comparator.comparing(text -> text.language().equals(language)));
     }
 
     /** Stores a page; a blank content removes it. Returns the faults. */

@@ -5,8 +5,6 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
-import jakarta.persistence.EnumType;
-import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Arrays;
@@ -36,8 +34,7 @@ public class Invitation {
 
     private String address = "";
 
-    @Enumerated(EnumType.STRING)
-    private Language language = Language.ENGLISH;
+    private String language = Language.ENGLISH.stored();
 
     @SuppressWarnings("NullAway.Init")
     protected Invitation() {}
@@ -90,12 +87,12 @@ public class Invitation {
 
     void sentTo(Recipient to) {
         address = to.address();
-        language = to.language();
+        language = to.language().stored();
     }
 
     /** Empty when the link was shown to its maker. */
     Optional<Recipient> recipient() {
-        return Recipient.read(address, language);
+        return Recipient.read(address, Language.ofStored(language));
     }
 
     Invitee guest() {

@@ -4,8 +4,6 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
-import jakarta.persistence.EnumType;
-import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Map;
@@ -37,8 +35,7 @@ public class Mailbox {
 
     private String address = "";
 
-    @Enumerated(EnumType.STRING)
-    private Language language = Language.ENGLISH;
+    private String language = Language.ENGLISH.stored();
 
     private String choices = "";
     private String wanted = "";
@@ -64,7 +61,7 @@ public class Mailbox {
     }
 
     public Optional<Recipient> recipient() {
-        return Recipient.read(address, language);
+        return Recipient.read(address, Language.ofStored(language));
     }
 
     /** The confirmed address, or "". */
@@ -88,25 +85,25 @@ public class Mailbox {
         choices = Stream.of(Topic.values())
                 .map(topic -> topic + "=" + paces.getOrDefault(topic, pace(topic)))
                 .collect(Collectors.joining(" "));
-        language = chosen;
+        language = chosen.stored();
     }
 
     void want(Recipient to, String token, long until) {
         wanted = to.address();
-        language = to.language();
+        language = to.language().stored();
         tokenHash = Secrets.sha256(token);
         tokenUntil = until;
     }
 
     Optional<Recipient> wantedWith(String token, long now) {
-        return Recipient.read(wanted, language)
+        return Recipient.read(wanted, Language.ofStored(language))
                 .filter(to -> now < tokenUntil && tokenHash.equals(Secrets.sha256(token)));
     }
 
     void confirm(Recipient to) {
         clear();
         address = to.address();
-        language = to.language();
+        language = to.language().stored();
     }
 
     void clear() {

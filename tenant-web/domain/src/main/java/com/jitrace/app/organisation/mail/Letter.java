@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.mail;
 
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,8 +33,9 @@ public record Letter(Recipient to, String kind, String link, List<String> paragr
 
     /** Loads nothing, and the link shows where it leads. */
     String html(String site) {
+        Language language = Texts.in(to.language()).language();
         String address = escaped(site + link);
-        return "<!DOCTYPE html><html lang=\"" + to.language().tag()
+        return "<!DOCTYPE html><html lang=\"" + language.tag() + "\" dir=\"" + language.direction()
                 + "\"><body style=\"font:16px/1.5 sans-serif;max-width:36em\">"
                 + paragraphs.stream()
                         .map(text -> "<p>" + escaped(text) + "</p>")

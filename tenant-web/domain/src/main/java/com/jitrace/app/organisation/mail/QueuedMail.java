@@ -34,8 +34,7 @@ public class QueuedMail {
     private String organisationId;
     private String address;
 
-    @Enumerated(EnumType.STRING)
-    private Language language;
+    private String language;
 
     private String kind;
     private String content;
@@ -55,7 +54,7 @@ public class QueuedMail {
         this.id = id;
         this.organisationId = organisationId;
         this.address = letter.to().address();
-        this.language = letter.to().language();
+        this.language = letter.to().language().stored();
         this.kind = letter.kind();
         this.content = sealing.seal(SEALED_AS, address, letter.link() + "\n" + String.join("\n", letter.paragraphs()));
         this.createdAt = now;
@@ -64,7 +63,11 @@ public class QueuedMail {
 
     Letter letter(Sealing sealing) {
         List<String> lines = sealing.open(SEALED_AS, address, content).lines().toList();
-        return new Letter(new Recipient(address, language), kind, lines.getFirst(), lines.subList(1, lines.size()));
+        return new Letter(
+                new Recipient(address, Language.ofStored(language)),
+                kind,
+                lines.getFirst(),
+                lines.subList(1, lines.size()));
     }
 
     String id() {

@@ -84,7 +84,7 @@ public final class PassportFile {
 
     public static List<FileField> fields(DeclaredPassport declared) {
         Map<String, String> ids = new HashMap<>();
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             declared.type()
                     .fields()
                     .forEach(field ->

@@ -58,6 +58,12 @@ public record FieldDefinition(CanonicalJson json) {
                 .with(Language.CHINESE.tag(), words.chinese());
     }
 
+    /** English for a language that was not written. */
+    static String read(CanonicalJson written, Language language) {
+        return written.text(
+                Language.named(language.tag()).orElse(Language.ENGLISH).tag());
+    }
+
     static CanonicalJson child(CanonicalJson parent, String name) {
         return (CanonicalJson) parent.get(name).orElseThrow();
     }
@@ -89,11 +95,11 @@ public record FieldDefinition(CanonicalJson json) {
     }
 
     public String label(Language language) {
-        return child(json, "label").text(language.tag());
+        return read(child(json, "label"), language);
     }
 
     public String chapter(Language language) {
-        return child(json, "chapter").text(language.tag());
+        return read(child(json, "chapter"), language);
     }
 
     /** The elements of a list, or else the value alone. */
@@ -106,11 +112,15 @@ public record FieldDefinition(CanonicalJson json) {
                 : List.of(value);
     }
 
+    public boolean isChoice(String value) {
+        return child(json, "choices").get(value).isPresent();
+    }
+
     /** With its unit, or as the label of its choice. */
     public String shown(String value, Language language) {
         CanonicalJson choices = child(json, "choices");
-        return choices.get(value).isPresent()
-                ? child(choices, value).text(language.tag())
+        return isChoice(value)
+                ? read(child(choices, value), language)
                 : value
                         + json.optionalText("symbol")
                                 .map(symbol -> "\u00a0" + symbol)

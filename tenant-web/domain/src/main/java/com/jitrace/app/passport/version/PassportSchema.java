@@ -45,7 +45,7 @@ public record PassportSchema(CanonicalJson json) {
     }
 
     public String title(Language language) {
-        return FieldDefinition.child(json, "title").text(language.tag());
+        return FieldDefinition.read(FieldDefinition.child(json, "title"), language);
     }
 
     public String specification() {

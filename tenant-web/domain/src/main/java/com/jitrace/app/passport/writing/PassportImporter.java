@@ -60,7 +60,7 @@ public class PassportImporter implements Importer {
      * @param language of the labels in faults
      */
     public static ImportOptions options(String pack, String subject, Language language) {
-        return ImportOptions.of("pack", pack).with("subject", subject).with("language", language.name());
+        return ImportOptions.of("pack", pack).with("subject", subject).with("language", language.stored());
     }
 
     @Override
@@ -96,7 +96,7 @@ public class PassportImporter implements Importer {
         check.askAbout(Header.CODE, Header.SERIAL, Header.LOT);
         check.askAboutStatus();
         DeclaredPassport declared = declared(check.options());
-        Language language = Language.valueOf(check.options().text("language"));
+        Language language = Language.ofStored(check.options().text("language"));
         List<SubjectRow> rows = locate(check);
         List<String> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
@@ -15,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the items of a brand that a recall covers, in the brand's own read model. */
@@ -49,6 +52,15 @@ final class AffectedItems {
 
     Optional<Effect> of(Scope scope) {
         return of(List.of(scope));
+    }
+
+    /** The states that the covered items are in. */
+    Set<ItemState> states(List<Scope> scopes) {
+        return scopes.stream()
+                .flatMap(scope -> spans(scope).orElse(List.of()).stream())
+                .flatMap(span -> model.runs(session, span.ref(), span.first(), span.last()).stream())
+                .map(Run::state)
+                .collect(Collectors.toSet());
     }
 
     /** The indices of the covered items, by batch. */

@@ -1,10 +1,13 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -36,9 +39,19 @@ public record RecallNotice(String reason, String remedy, Map<String, RecallNotic
         this(reason, remedy, Map.of());
     }
 
-    /** What a reader of this language reads. */
-    public RecallNotice in(String language) {
-        return translations.getOrDefault(language, this);
+    /** What this reader reads. */
+    public RecallNotice in(Texts reader) {
+        return reader.pick(translations.keySet()).map(translations::get).orElse(this);
+    }
+
+    /** With the further languages in which the brand has stored both sentences. */
+    public RecallNotice completedFrom(PhraseBook book) {
+        Map<String, RecallNotice> all = new TreeMap<>(translations);
+        book.of(reason)
+                .forEach((language, why) -> Optional.ofNullable(book.of(remedy).get(language))
+                        .filter(what -> Math.max(why.length(), what.length()) <= CHARACTERS_MAX)
+                        .ifPresent(what -> all.putIfAbsent(language, new RecallNotice(why, what))));
+        return new RecallNotice(reason, remedy, all);
     }
 
     /** For the person who approves, who answers for every language. */
@@ -46,6 +59,7 @@ public record RecallNotice(String reason, String remedy, Map<String, RecallNotic
         return Stream.concat(Stream.of(this), translations.values().stream())
                 .map(part)
                 .map(words -> words.replaceFirst("[.。\\s]+$", ""))
+                .distinct()
                 .collect(Collectors.joining(" / "));
     }
 

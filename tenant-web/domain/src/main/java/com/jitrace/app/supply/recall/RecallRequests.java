@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.sync.document.Documents;
@@ -26,7 +27,8 @@ class RecallRequests {
     }
 
     /** Stores the notice, and returns what a request says of it. */
-    CanonicalJson words(Session session, RecallNotice notice) {
+    CanonicalJson words(Session session, RecallNotice typed) {
+        RecallNotice notice = typed.completedFrom(BrandPhrases.read(session, List.of(typed.reason(), typed.remedy())));
         return CanonicalJson.EMPTY
                 .with(Recalling.NOTICE, documents.storeDocument(session, notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))

@@ -115,7 +115,7 @@ class ReportPdfTest {
     void addressesAndHashesStandOnItToTheLastSign() throws IOException {
         ReportFile file = usual();
         byte[] bundle = file.answered().orElseThrow().bundle();
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             String signs = text(draw(file, language)).replace(" ", "");
             assertThat(signs)
                     .contains(STATUS, PLACES.verifier(), PLACES.verifierHash(), CHAIN)
@@ -162,7 +162,7 @@ class ReportPdfTest {
     void noStateUsesAWordWeNeverUseAndNoneLacksItsWords() throws IOException {
         for (State state : State.values()) {
             // TextsTest compares the texts themselves, so one language for each state is enough
-            Language language = Language.values()[state.ordinal() % 2];
+            Language language = Language.CONSOLE.get(state.ordinal() % 2);
             String text = text(draw(file(WORDS, answered(state, language), ""), language));
             assertThat(NEVER.matcher(text).find()).as(state + " " + text).isFalse();
             assertThat(text).doesNotContain("paper.", "verdict.", "why.", "mark.", "proof.UN", "□");
@@ -254,7 +254,7 @@ class ReportPdfTest {
     void itIsShownInTheDocuments() throws IOException {
         Path folder = Boolean.getBoolean("jitrace.screens") ? Path.of("../../docs/screens") : Path.of("target/papers");
         Files.createDirectories(folder);
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             byte[] bytes = draw(usual(), language);
             Files.write(Path.of("target", "evidence-" + language.tag() + ".pdf"), bytes);
             try (PDDocument pdf = Loader.loadPDF(bytes)) {
@@ -309,7 +309,7 @@ class ReportPdfTest {
         byte[] genesis = "{\"origin\":\"chain.example.com/jitrace\"}".getBytes(StandardCharsets.UTF_8);
         return new Answered(
                 language.tag(),
-                GivenAnswer.inAllLanguages(verdict),
+                GivenAnswer.toKeep(verdict, language),
                 Bundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
     }
 

@@ -21,7 +21,7 @@ class SamplesTest {
             Verdict sample = Samples.of(state, SUBJECT, 1_700_000_000_000L);
             assertThat(sample.state()).isEqualTo(state);
             assertThat(sample.code()).isEqualTo(Samples.CODE);
-            for (Language language : Language.values()) {
+            for (Language language : Language.CONSOLE) {
                 Wording wording = new Wording(sample, Texts.in(language));
                 assertThat(wording.headline() + wording.advice())
                         .as("%s in %s", state, language)

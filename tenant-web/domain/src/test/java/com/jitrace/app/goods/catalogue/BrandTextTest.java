@@ -2,6 +2,8 @@ package com.jitrace.app.goods.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +24,10 @@ class BrandTextTest {
     @Test
     void aReaderGetsTheOwnLanguageElseTheOneThatIsThereElseNothing() {
         Map<String, BrandText> one = Map.of("zh-CN", WORDS, "en", BrandText.NONE);
-        assertThat(PresentingBrand.choose(one, "zh-CN")).contains(new PresentingBrand.Shown("zh-CN", WORDS));
-        assertThat(PresentingBrand.choose(one, "en")).contains(new PresentingBrand.Shown("zh-CN", WORDS));
-        assertThat(PresentingBrand.choose(Map.of(), "en")).isEmpty();
+        assertThat(PresentingBrand.choose(one, Texts.in(Language.CHINESE)))
+                .contains(new PresentingBrand.Shown("zh-CN", WORDS));
+        assertThat(PresentingBrand.choose(one, Texts.in(Language.ENGLISH)))
+                .contains(new PresentingBrand.Shown("zh-CN", WORDS));
+        assertThat(PresentingBrand.choose(Map.of(), Texts.in(Language.ENGLISH))).isEmpty();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,10 @@ class ProductDraftsTest {
         TEA.asBrand(() -> describing.take(form));
         TEA.asBrand(() -> describing.take("gtin,name\n" + form.gtin() + ",High tea\n"));
 
-        assertThat(published().sheet().words("zh-CN")).isEqualTo(new Translation("高山茶", "Green", List.of("封条")));
-        assertThat(published().sheet().words("en")).isEqualTo(new Translation("High tea", "Green", List.of("Seal")));
+        assertThat(published().sheet().words(Texts.in(Language.CHINESE)))
+                .isEqualTo(new Translation("高山茶", "Green", List.of("封条")));
+        assertThat(published().sheet().words(Texts.in(Language.ENGLISH)))
+                .isEqualTo(new Translation("High tea", "Green", List.of("Seal")));
         assertThat(TEA.asBrand(() ->
                         describing.take(form, Map.of("en", new Translation("x".repeat(201), "", List.of())))))
                 .isInstanceOf(DescribingProducts.Faulty.class);

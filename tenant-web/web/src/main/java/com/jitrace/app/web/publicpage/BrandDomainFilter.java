@@ -40,8 +40,8 @@ public class BrandDomainFilter implements Filter {
     private static final Pattern SERVED = Pattern.compile(
             "/|/verify|/proof/words|/chain/(genesis|succession|checkpoint)|/(01|c|label|media|static|packs|legal)/.*");
     private static final Pattern AT_PLATFORM =
-            Pattern.compile("/(m|report|passport|trust)/.*|/\\.well-known/gs1resolver");
-    private static final Pattern BEFORE_CODE = Pattern.compile("^/(report|passport)");
+            Pattern.compile("/(m|report|voucher|passport|trust)/.*|/\\.well-known/gs1resolver");
+    private static final Pattern BEFORE_CODE = Pattern.compile("^/(report|voucher|passport)");
     private static final Pattern PRODUCT = Pattern.compile("/(?:01|label)/([^/]+)");
     private static final Pattern MEDIA = Pattern.compile("/media/([0-9A-Z]{5})/");
     private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");

@@ -80,8 +80,8 @@ public final class DetailsSection {
 
     private List<ItemPage.Fact> corrections(ProductData then, ProductData now) {
         List<ItemPage.Fact> facts = new ArrayList<>();
-        Translation before = then.words(text.language().tag());
-        Translation after = now.words(text.language().tag());
+        Translation before = then.words(text);
+        Translation after = now.words(text);
         addIfChanged(facts, text.say("fact.product"), before.name(), after.name());
         addIfChanged(facts, text.say("product.field.description"), before.description(), after.description());
         for (PackDescription pack : packs) {

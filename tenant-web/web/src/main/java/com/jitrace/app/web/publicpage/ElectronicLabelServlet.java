@@ -2,7 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.resolver.Linking;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.context.ProductLabels;
+import com.jitrace.app.goods.context.ElectronicLabels;
+import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -19,11 +20,11 @@ public class ElectronicLabelServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     private final transient Linking linking;
-    private final transient ProductLabels labels;
+    private final transient ElectronicLabels labels;
     private final transient Templates templates;
 
     @Inject
-    public ElectronicLabelServlet(Linking linking, ProductLabels labels, Templates templates) {
+    public ElectronicLabelServlet(Linking linking, ElectronicLabels labels, Templates templates) {
         this.linking = linking;
         this.labels = labels;
         this.templates = templates;
@@ -32,17 +33,23 @@ public class ElectronicLabelServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Vary", "Accept-Language");
-        Optional<ProductLabels.ElectronicLabel> label = Optional.ofNullable(request.getPathInfo())
+        Optional<ElectronicLabels.Editions> label = Optional.ofNullable(request.getPathInfo())
                 .flatMap(path -> Gtin.read(path.substring(1)))
                 .map(Gtin::value)
                 .flatMap(gtin -> linking.brandOf(gtin)
-                        .flatMap(brand -> labels.electronic(brand, gtin, ItemServlet.languages(request))));
+                        .map(brand -> labels.find(
+                                brand, LabelAddress.read(gtin, request::getParameter), ItemServlet.languages(request))))
+                .filter(found -> !found.all().isEmpty());
         if (label.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
-        } else if (label.get().failed()) {
+        } else if (label.get().all().stream().anyMatch(ElectronicLabels.Edition::failed)) {
             response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
         } else {
-            templates.answer("label.jte", Map.of("label", label.get()), request, response);
+            templates.answer(
+                    "label.jte",
+                    Map.of("editions", label.get(), "text", ItemServlet.texts(request)),
+                    request,
+                    response);
         }
     }
 }

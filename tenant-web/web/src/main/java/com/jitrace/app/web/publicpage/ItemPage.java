@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.FindingShops;
+import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
@@ -8,14 +8,9 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.ShownSection;
-import com.jitrace.app.goods.catalogue.BrandColour;
-import com.jitrace.app.goods.catalogue.BrandLook;
-import com.jitrace.app.goods.catalogue.BrandText;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,26 +28,16 @@ public final class ItemPage {
     private final PageRequest asked;
     private final ReaderPlaceForm place;
     private final PackContent packs;
-    private final Optional<PresentingBrand.Shown> words;
-    private final BrandLook look;
-    private final FindingShops.Shops shops;
+    private final BrandContent brand;
 
-    ItemPage(
-            Verdict verdict,
-            BrandLook look,
-            PageRequest asked,
-            PackContent packs,
-            Optional<PresentingBrand.Shown> words,
-            FindingShops.Shops shops) {
-        this.shops = shops;
-        this.look = look;
+    ItemPage(Verdict verdict, PageRequest asked, PackContent packs, BrandContent brand) {
+        this.brand = brand;
         this.verdict = verdict;
-        this.text = Texts.in(asked.language());
+        this.text = asked.text();
         this.wording = new Wording(verdict, text);
         this.asked = asked;
         this.place = new ReaderPlaceForm(asked, lastCountry(verdict));
         this.packs = packs;
-        this.words = words.filter(shown -> verdict.item().isPresent());
     }
 
     private static String lastCountry(Verdict verdict) {
@@ -71,14 +56,6 @@ public final class ItemPage {
         return text;
     }
 
-    public Language other() {
-        return text.language().other();
-    }
-
-    public String inOtherLanguage() {
-        return asked.inOtherLanguage();
-    }
-
     /** The receipt for a tap of the item's NFC tag, or "". */
     public String tap() {
         return asked.tap();
@@ -93,17 +70,34 @@ public final class ItemPage {
         return asked.link(parameter);
     }
 
+    public String inLanguage(String tag) {
+        return asked.inLanguage(tag);
+    }
+
+    public boolean warns() {
+        return wording.warns();
+    }
+
+    public ProductSection productSection() {
+        return new ProductSection(wording, brand, asked);
+    }
+
+    /** The address of the electronic label of its vintage or lot, or "". */
+    public String electronicLabel() {
+        return packs.electronicLabel()
+                .map(address -> address.pathIn(text.language().tag()))
+                .orElse("");
+    }
+
     public String state() {
         return verdict.state().name();
     }
 
-    public BrandColour band() {
-        return look.colour();
-    }
-
     /** The address of the brand's logo, or "". */
     public String logo() {
-        return look.logo().isEmpty() ? "" : shown(look.logo(), "").small();
+        return brand.look().logo().isEmpty()
+                ? ""
+                : shown(brand.look().logo(), "").small();
     }
 
     public String colour() {
@@ -152,8 +146,7 @@ public final class ItemPage {
     }
 
     private Optional<Translation> productWords() {
-        return verdict.productAsReleased()
-                .map(sheet -> sheet.words(text.language().tag()));
+        return verdict.productAsReleased().map(sheet -> sheet.words(text));
     }
 
     public String brandName() {
@@ -167,7 +160,7 @@ public final class ItemPage {
 
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        productWords().ifPresent(sheet -> facts.add(new Fact(text.say("fact.product"), sheet.name())));
+
         if (isKnown()) {
             String domain = verdict.domain().isEmpty() ? "" : " · " + verdict.domain();
             facts.add(new Fact(text.say("fact.brand"), verdict.brand() + domain));
@@ -226,20 +219,6 @@ public final class ItemPage {
                 && !(pictures().isEmpty() && signs().isEmpty());
     }
 
-    /** Whether the brand has a text of its own for this page. */
-    public boolean isWordsOfTheBrand() {
-        return words.isPresent();
-    }
-
-    /** BCP 47 language of the brand's text, which can differ from the page's. */
-    public String brandLanguage() {
-        return words.map(PresentingBrand.Shown::language).orElse("");
-    }
-
-    public BrandText brandText() {
-        return words.map(PresentingBrand.Shown::text).orElse(BrandText.NONE);
-    }
-
     /** Whether the consumer's place can change this answer. */
     public boolean isPlaceAsked() {
         return PLACE_MATTERS.contains(verdict.state()) && verdict.owner().isEmpty();
@@ -250,7 +229,7 @@ public final class ItemPage {
     }
 
     public OwnerLinks owning() {
-        return new OwnerLinks(verdict, wording);
+        return new OwnerLinks(verdict, wording, brand.hasHiddenCode());
     }
 
     public ReaderPlaceForm place() {
@@ -283,6 +262,6 @@ public final class ItemPage {
     }
 
     public DetailsSection detailsSection() {
-        return new DetailsSection(verdict, text, wording, packs.withPanels(), shops);
+        return new DetailsSection(verdict, text, wording, packs.withPanels(), brand.shops());
     }
 }

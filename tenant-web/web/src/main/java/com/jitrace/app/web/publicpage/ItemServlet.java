@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.RegionSources;
@@ -66,7 +67,7 @@ public class ItemServlet extends HttpServlet {
         BaseUrl site = BrandDomainFilter.domainOf(request)
                 .map(ServedDomains.ServedDomain::address)
                 .orElse(baseUrl);
-        PageRequest asked = PageRequest.of(address.get(), site.value(), chosen(request), request::getParameter);
+        PageRequest asked = PageRequest.of(address.get(), site.value(), texts(request), request::getParameter);
         Optional<String> moved = afterTap(asked, request).or(new ReaderPlaceForm(asked, "")::onlyOne);
         if (moved.isPresent()) {
             // the address of the page, which a consumer may share, then has neither a tap nor a typed text
@@ -141,7 +142,16 @@ public class ItemServlet extends HttpServlet {
     }
 
     public static Language chosen(HttpServletRequest request) {
-        return Language.choose(
+        return texts(request).language();
+    }
+
+    /** For public pages that only the console's languages have. */
+    public static Texts consoleTexts(HttpServletRequest request) {
+        return Texts.in(Language.named(chosen(request).tag()).orElse(Language.ENGLISH));
+    }
+
+    public static Texts texts(HttpServletRequest request) {
+        return Texts.forConsumer(
                 Optional.ofNullable(request.getParameter("lang")),
                 Optional.ofNullable(request.getHeader("Accept-Language")));
     }

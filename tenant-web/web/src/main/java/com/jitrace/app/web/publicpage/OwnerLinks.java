@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The ways from a verdict's page into the app for owners. */
-public record OwnerLinks(Verdict verdict, Wording wording) {
+public record OwnerLinks(Verdict verdict, Wording wording, boolean hasHiddenCode) {
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
         return verdict.state() == State.NOT_RELEASED
-                || ClaimingItems.obstacle(verdict).isEmpty();
+                || (hasHiddenCode && ClaimingItems.obstacle(verdict).isEmpty());
     }
 
     /** The owner's public key, or "". */

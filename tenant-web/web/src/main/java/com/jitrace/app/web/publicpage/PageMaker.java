@@ -1,10 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.page.ReadingBrandContent;
 import com.jitrace.app.consumer.verification.AskingPacks;
-import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.goods.catalogue.BrandLook;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.reading.ReadingPassports;
 import com.jitrace.app.web.template.Templates;
@@ -16,53 +15,45 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
 @ApplicationScoped
 class PageMaker {
     private final AskingPacks packs;
-    private final PresentingBrand presenting;
-    private final FindingShops shops;
+    private final ReadingBrandContent brands;
     private final Templates templates;
     private final ReadingPassports passports;
 
     @Inject
-    PageMaker(
-            AskingPacks packs,
-            PresentingBrand presenting,
-            FindingShops shops,
-            Templates templates,
-            ReadingPassports passports) {
-        this.passports = passports;
-        this.templates = templates;
-        this.shops = shops;
+    PageMaker(AskingPacks packs, ReadingBrandContent brands, Templates templates, ReadingPassports passports) {
         this.packs = packs;
-        this.presenting = presenting;
+        this.brands = brands;
+        this.templates = templates;
+        this.passports = passports;
     }
 
     ItemPage page(Verdict verdict, PageRequest asked, List<Locale> languages) {
         return new ItemPage(
                 verdict,
-                verdict.item().map(item -> presenting.look(item.brand())).orElse(BrandLook.PLAIN),
                 asked,
                 packs.content(verdict, asked.language(), languages)
                         .withPassport(verdict.item().flatMap(passports::pageOf)),
-                verdict.item()
-                        .flatMap(item ->
-                                presenting.read(item.brand(), asked.language().tag())),
-                shops.near(verdict));
+                brands.of(verdict, asked.text()));
     }
 
-    /** The page of a sample in the signed-in brand's colour. */
-    ItemPage preview(OrganisationId brand, Verdict sample, PageRequest asked, Optional<PresentingBrand.Shown> words) {
+    /** The page of a sample, with what the signed-in brand has typed. */
+    ItemPage preview(OrganisationId brand, Verdict sample, PageRequest asked, BrandContent content) {
         return new ItemPage(
                 sample,
-                presenting.look(),
                 asked,
                 packs.preview(brand, sample, asked.address().gtin().orElse(""), asked.language()),
-                words,
-                FindingShops.Shops.NONE);
+                sample.brand().isEmpty() ? BrandContent.NONE : content);
+    }
+
+    /** The page on which an item's buyer gets its voucher. */
+    void answer(ItemPage page, VoucherServlet.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt), request, response);
     }
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record PageRequest(
         Address address,
         String origin,
-        Language language,
+        Texts text,
         Optional<String> region,
         Optional<String> city,
         Optional<String> country,
@@ -46,8 +47,7 @@ record PageRequest(
     private static final int CITY_CHARACTERS_MAX = 80;
 
     /** @param parameter looks up a query parameter; null when there is none */
-    static PageRequest of(
-            Address address, String origin, Language language, UnaryOperator<@Nullable String> parameter) {
+    static PageRequest of(Address address, String origin, Texts text, UnaryOperator<@Nullable String> parameter) {
         Optional<String> city = Optional.ofNullable(parameter.apply("city"))
                 .map(String::strip)
                 .filter(typed -> !typed.isEmpty())
@@ -55,7 +55,7 @@ record PageRequest(
         return new PageRequest(
                 address,
                 origin,
-                language,
+                text,
                 Optional.ofNullable(parameter.apply("region"))
                         .flatMap(typed ->
                                 Regions.code(typed).or(() -> Optional.of(typed).filter(Countries::known))),
@@ -77,16 +77,20 @@ record PageRequest(
 
     /** The parameters that each link to this page keeps. */
     String kept() {
-        return keptIn(language);
+        return keptIn(language().tag());
     }
 
-    private String keptIn(Language wanted) {
-        return "lang=" + wanted.tag() + (tap.isEmpty() ? "" : "&tap=" + tap);
+    Language language() {
+        return text.language();
     }
 
-    String inOtherLanguage() {
-        return address.path() + "?" + keptIn(language.other())
-                + region.map(code -> "&region=" + code).orElse("");
+    private String keptIn(String language) {
+        return "lang=" + language + (tap.isEmpty() ? "" : "&tap=" + tap);
+    }
+
+    /** The query of this page in another language. */
+    String inLanguage(String tag) {
+        return "?" + keptIn(tag) + region.map(code -> "&region=" + code).orElse("");
     }
 
     /** The page with one more parameter; language and place are kept. */
@@ -108,7 +112,7 @@ record PageRequest(
         return origin + address.path();
     }
 
-    static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    static String encoded(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

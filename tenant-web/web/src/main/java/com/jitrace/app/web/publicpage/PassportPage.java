@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.passport.reading.ReadingPassports;
+import com.jitrace.app.passport.reading.TranslatingPassports;
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Audience;
@@ -27,17 +28,19 @@ public record PassportPage(
         Passport passport,
         List<PassportVersions.Revision> history,
         Texts texts,
+        TranslatingPassports.PassportWords words,
         long at,
         String key,
         boolean keyRefused) {
-    public record ShownField(String id, String label, String value, boolean closed) {
+    /** @param translation the brand's, which the proof does not cover; or "" */
+    public record ShownField(String id, String label, String value, String translation, boolean closed) {
         public boolean isLink() {
             return value.matches("https://\\S+");
         }
     }
 
     public String title() {
-        return passport.newest().schema().title(texts.language());
+        return words.label(passport.newest().schema().title(texts.language()));
     }
 
     public String about() {
@@ -58,15 +61,20 @@ public record PassportPage(
         Language language = texts.language();
         return passport.values().stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.field().chapter(language),
+                        one -> words.label(one.field().chapter(language)),
                         LinkedHashMap::new,
-                        Collectors.mapping(
-                                one -> new ShownField(
-                                        one.field().id(),
-                                        one.field().label(language),
-                                        one.field().shown(one.value(), language),
-                                        !Audience.PUBLIC.reads(one.field().access())),
-                                Collectors.toList())));
+                        Collectors.mapping(this::shown, Collectors.toList())));
+    }
+
+    private ShownField shown(Passport.FieldValue one) {
+        String value = one.field().shown(one.value(), texts.language());
+        String translation = words.values().say(one.value(), texts);
+        return new ShownField(
+                one.field().id(),
+                words.label(one.field().label(texts.language())),
+                one.field().isChoice(one.value()) ? words.label(value) : value,
+                translation.equals(one.value()) ? "" : translation,
+                !Audience.PUBLIC.reads(one.field().access()));
     }
 
     public String written() {

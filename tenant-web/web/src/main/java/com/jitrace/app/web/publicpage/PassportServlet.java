@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PassportReading;
 import com.jitrace.app.passport.reading.ReadingPassports;
+import com.jitrace.app.passport.reading.TranslatingPassports;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -28,9 +29,16 @@ public class PassportServlet extends HttpServlet {
     private final transient GuessDesk guesses;
     private final transient Templates templates;
     private final transient BaseUrl base;
+    private final transient TranslatingPassports translating;
 
     @Inject
-    public PassportServlet(ReadingPassports reading, GuessDesk guesses, Templates templates, BaseUrl base) {
+    public PassportServlet(
+            ReadingPassports reading,
+            GuessDesk guesses,
+            Templates templates,
+            BaseUrl base,
+            TranslatingPassports translating) {
+        this.translating = translating;
         this.reading = reading;
         this.guesses = guesses;
         this.templates = templates;
@@ -58,21 +66,34 @@ public class PassportServlet extends HttpServlet {
                 .filter(digits -> digits.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
                 .orElse(ReadingPassports.NEWEST);
-        Texts texts = Texts.in(ItemServlet.chosen(request));
+        Texts texts = ItemServlet.texts(request);
         response.setHeader("Vary", "Accept, Accept-Language");
         switch (reading.read(request.getRequestURI(), at, key)) {
             case PassportReading.Shown shown ->
                 show(
                         request,
                         response,
-                        new PassportPage(shown.passport(), reading.history(shown.passport()), texts, at, key, false));
+                        new PassportPage(
+                                shown.passport(),
+                                reading.history(shown.passport()),
+                                texts,
+                                translating.of(shown.passport(), texts.language()),
+                                at,
+                                key,
+                                false));
             case PassportReading.KeyRefused refused -> {
                 response.setStatus(HttpServletResponse.SC_FORBIDDEN);
                 show(
                         request,
                         response,
                         new PassportPage(
-                                refused.publicShare(), reading.history(refused.publicShare()), texts, at, "", true));
+                                refused.publicShare(),
+                                reading.history(refused.publicShare()),
+                                texts,
+                                translating.of(refused.publicShare(), texts.language()),
+                                at,
+                                "",
+                                true));
             }
             case PassportReading.UnknownCode unknown -> {
                 if (!guesses.turnedAway(request, response, new Address(Optional.empty(), unknown.code()))) {

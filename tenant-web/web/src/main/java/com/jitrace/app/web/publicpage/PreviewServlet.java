@@ -1,5 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.goods.catalogue.BrandText;
@@ -18,7 +20,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
@@ -87,13 +89,20 @@ public class PreviewServlet extends HttpServlet {
                 draft.or(() -> product.map(Product::sheet)),
                 product.flatMap(this::anyItem),
                 product.map(shown -> designing.sample(shown.id())).orElse(List.of()));
-        Language language = ItemServlet.chosen(request);
+        Texts reader = ItemServlet.texts(request);
         Address address = new Address(product.map(Product::gtin), Samples.CODE);
         ItemPage page = pages.preview(
                 who.organisation(),
                 Samples.of(state.get(), subject, clock.millis()),
-                PageRequest.of(address, "", language, name -> null),
-                words(request, who, language));
+                PageRequest.of(address, "", reader, name -> null),
+                new BrandContent(
+                        presenting
+                                .look()
+                                .with(text(request, "colour"), text(request, "accent"), text(request, "order")),
+                        words(request, who, reader),
+                        FindingShops.Shops.NONE,
+                        false,
+                        Optional.empty()));
         pages.answer(page, request, response);
     }
 
@@ -117,12 +126,17 @@ public class PreviewServlet extends HttpServlet {
     }
 
     /** The texts in the request, else the saved ones. */
-    private Optional<PresentingBrand.Shown> words(HttpServletRequest request, SignedIn who, Language language) {
+    private Optional<PresentingBrand.Shown> words(HttpServletRequest request, SignedIn who, Texts reader) {
         if (request.getParameter("greeting") == null) {
-            return presenting.read(who.organisation(), language.tag());
+            return presenting.read(who.organisation(), reader);
         }
-        BrandText text = new BrandText(text(request, "greeting"), text(request, "care"), text(request, "link"));
-        return text.isEmpty() ? Optional.empty() : Optional.of(new PresentingBrand.Shown(language.tag(), text));
+        BrandText text = new BrandText(
+                text(request, "greeting"),
+                text(request, "care"),
+                Optional.of(text(request, "link")).filter(BrandText::isHttps).orElse(""));
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PresentingBrand.Shown(reader.language().tag(), text));
     }
 
     private static String text(HttpServletRequest request, String name) {

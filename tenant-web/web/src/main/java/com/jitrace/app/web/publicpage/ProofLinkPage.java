@@ -67,11 +67,7 @@ public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, Str
     }
 
     public List<Translation> product() {
-        return wording
-                .verdict()
-                .productAsReleased()
-                .map(sheet -> sheet.words(wording.text().language().tag()))
-                .stream()
+        return wording.verdict().productAsReleased().map(sheet -> sheet.words(wording.text())).stream()
                 .toList();
     }
 

@@ -22,7 +22,7 @@ public final class ReaderPlaceForm {
     /** @param itemsCountry ISO 3166-1 country in which the item was last recorded, or ""; its places are offered first */
     ReaderPlaceForm(PageRequest asked, String itemsCountry) {
         this.asked = asked;
-        this.likelyCountry = itemsCountry.isEmpty() && asked.language() == Language.CHINESE ? "CN" : itemsCountry;
+        this.likelyCountry = itemsCountry.isEmpty() && asked.language().equals(Language.CHINESE) ? "CN" : itemsCountry;
         this.found = asked.city().map(typed -> found(typed, asked)).orElse(Map.of());
     }
 

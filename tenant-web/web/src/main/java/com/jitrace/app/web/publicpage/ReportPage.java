@@ -130,10 +130,6 @@ public final class ReportPage {
         return text;
     }
 
-    public Language other() {
-        return text.language().other();
-    }
-
     public String language() {
         return text.language().tag();
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.reportpdf.MakingReportPdf;
 import com.jitrace.app.consumer.reportpdf.ReportPdfRequest;
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.pdf.About;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -47,7 +48,8 @@ class ReportPdfServer {
         if (wait > 0) {
             return later(response, TOO_MANY, wait);
         }
-        Language language = ItemServlet.chosen(request);
+        Language chosen = ItemServlet.chosen(request);
+        Language language = About.canPrint(chosen.script()) ? chosen : Language.ENGLISH;
         ReportPdfRequest.Places places = new ReportPdfRequest.Places(
                 baseUrl.value() + address.statusPath(),
                 baseUrl.value() + "/static/" + VERIFIER,

@@ -61,7 +61,7 @@ public class StartServlet extends HttpServlet {
                 BrandDomainFilter.domainOf(request)
                         .map(ServedDomains.ServedDomain::brandName)
                         .orElse(""));
-        request.setAttribute("other", language.other());
+
         request.setAttribute("nonce", request.getAttribute(SecurityFilter.NONCE));
         response.setHeader("Content-Language", language.tag());
         response.setHeader("Vary", "Accept-Language");

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -14,5 +15,10 @@ public class AnswerLanguage {
 
     public Language chosen() {
         return Language.choose(Optional.ofNullable(tag), Optional.empty());
+    }
+
+    /** For consumers and owners, who have more languages than the console. */
+    public Language ofConsumer() {
+        return Optional.ofNullable(tag).flatMap(Languages::ofConsumer).orElse(Language.ENGLISH);
     }
 }

@@ -49,8 +49,10 @@ public final class Requests {
 
     /** The tag of the language that a translation names. */
     public static String languageTag(String named) {
-        return Language.named(named)
-                .orElseThrow(() -> refuse("FIELD_FORM", "The language of a translation is \"en\" or \"zh-CN\"."))
+        return Language.ofTag(named)
+                .or(() -> Language.named(named))
+                .orElseThrow(
+                        () -> refuse("FIELD_FORM", "The language of a translation is a tag like \"fr\" or \"pt-BR\"."))
                 .tag();
     }
 

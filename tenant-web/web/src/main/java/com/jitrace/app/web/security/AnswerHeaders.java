@@ -77,8 +77,8 @@ final class AnswerHeaders {
                     + "child-src 'self'; frame-src 'none'; "
                     + "media-src 'self' blob:; worker-src 'self'; style-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
         }
-        return "default-src 'none'; " + common + "style-src 'self' 'nonce-" + nonce + "'; script-src 'nonce-" + nonce
-                + "'";
+        return "default-src 'none'; " + common + "media-src 'self'; style-src 'self' 'nonce-" + nonce
+                + "'; script-src 'nonce-" + nonce + "'";
     }
 
     /** The editor of the brand's text shows the preview in a frame. */

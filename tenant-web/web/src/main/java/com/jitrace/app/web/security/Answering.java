@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -46,22 +47,22 @@ public final class Answering {
     }
 
     static String page(HttpServletRequest request, Refusal refusal) {
-        Texts texts = Texts.in(Language.choose(
-                Optional.ofNullable(request.getParameter("lang")),
-                Optional.ofNullable(request.getHeader("Accept-Language"))));
+        Texts english = Texts.in(Language.ENGLISH);
         int status = refusal.problem().status();
-        String known = texts.has("error." + status + ".title") ? "error." + status : "error.other";
+        String known = english.has("error." + status + ".title") ? "error." + status : "error.other";
         String ofCode = "error." + refusal.problem().code();
-        String usual = texts.has(ofCode + ".title") ? ofCode : known;
+        String usual = english.has(ofCode + ".title") ? ofCode : known;
         String key = refusal.elsewhere().isPresent() ? "error.elsewhere" : usual;
+        Texts texts = reader(request, key);
         String home = refusal.elsewhere().map(URI::toString).orElse("");
         return """
                 <!DOCTYPE html>
-                <html lang="%s"><head><meta charset="utf-8"/><meta name="viewport" content="width=device-width"/>
+                <html lang="%s" dir="%s"><head><meta charset="utf-8"/><meta name="viewport" content="width=device-width"/>
                 <title>%s · JiTrace</title><link rel="stylesheet" href="/static/public.css"/></head>
                 <body><main class="page"><h1>%s</h1><p>%s</p>%s<p><a href="%s/">%s</a></p></main></body></html>
                 """.formatted(
                         texts.language().tag(),
+                        texts.language().direction(),
                         texts.say(key + ".title", home),
                         texts.say(key + ".title", home),
                         texts.say(key + ".text"),
@@ -72,5 +73,14 @@ public final class Answering {
                                 : "",
                         home,
                         home.isEmpty() ? texts.say("error.home") : home);
+    }
+
+    private static Texts reader(HttpServletRequest request, String key) {
+        Optional<String> chosen = Optional.ofNullable(request.getParameter("lang"));
+        Optional<String> accepted = Optional.ofNullable(request.getHeader("Accept-Language"));
+        return Languages.isForConsumers(key + ".title")
+                        && !AnswerHeaders.isConsole(RequestFacts.from(request).path())
+                ? Texts.forConsumer(chosen, accepted)
+                : Texts.in(Language.choose(chosen, accepted));
     }
 }

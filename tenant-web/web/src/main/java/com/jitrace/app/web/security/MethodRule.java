@@ -27,7 +27,10 @@ final class MethodRule implements Rule {
         if (path.startsWith("/01/") || path.startsWith("/.well-known/")) {
             return RESOLVER;
         }
-        return path.startsWith("/console/") || path.startsWith("/report/") || path.startsWith("/passport/")
+        return path.startsWith("/console/")
+                        || path.startsWith("/report/")
+                        || path.startsWith("/passport/")
+                        || path.startsWith("/voucher/")
                 ? READ_AND_POST
                 : READ;
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.consumer.verification.FindingShops;
+import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PackReasons;
@@ -13,7 +13,6 @@ import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -47,7 +46,7 @@ class ItemPageTest {
         assertSays(
                 State.REPEATED,
                 "Many people have checked this code: 7 times in 3 regions since October 2026. That is unusual for one item. "
-                        + "The code may have been copied: compare the item with the photo and the signs below.",
+                        + "The code may have been copied. Compare the item with the photo and signs below.",
                 "此码已被多人核验：自2026年10月起在3个地区共7次。一件商品很少被核验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
         assertSays(
                 State.RETIRED,
@@ -71,9 +70,9 @@ class ItemPageTest {
                 State.UNAVAILABLE, "We cannot check right now. This says nothing about the item.", "暂时无法核验。这不代表商品有问题。");
         assertSays(
                 State.MATCH,
-                "This code is registered by Helan Estate. 2 of 2 checks fit. Now compare the item with the photo and "
+                "This code is registered by Helan Estate. 2 of 2 checks fit. Compare the item with the photo and "
                         + "signs below. A code can be copied, so a code alone does not prove the item.",
-                "此码由Helan Estate发行。2项核对均相符。请再对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
+                "此码由Helan Estate发行。2项核对均相符。请对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
     }
 
     @Test
@@ -117,7 +116,7 @@ class ItemPageTest {
             Question question = Question.valueOf(detail.split("\\.")[0].toUpperCase(Locale.ROOT));
             List<Reason> reasons = List.of(
                     new Reason(Question.ISSUED, Answer.FITS, "", ""), new Reason(question, Answer.DIFFERS, detail, ""));
-            for (Language language : Language.values()) {
+            for (Language language : Language.CONSOLE) {
                 ItemPage page = page(verdict(State.OPEN, "Helan Estate", IN_PARIS, reasons), language);
                 assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
@@ -195,7 +194,7 @@ class ItemPageTest {
     @Test
     void everythingThatCanBeSaidOfARecallHasWords() {
         for (String scope : List.of("product", "lot", "batch", "items", "unit")) {
-            for (Language language : Language.values()) {
+            for (Language language : Language.CONSOLE) {
                 Verdict.Recall recall = new Verdict.Recall(scope, "7QK2M", "It leaks", "");
                 ItemPage page = page(
                         with(Optional.of(recall), new Verdict.Record(5, TIME, TIME, List.of()), State.RECALLED),
@@ -266,12 +265,7 @@ class ItemPageTest {
 
     private static Comparing comparing(Verdict verdict, String step) {
         return new ItemPage(
-                        verdict,
-                        BrandLook.PLAIN,
-                        asked(Language.ENGLISH, Map.of("compare", step)),
-                        PackContent.NONE,
-                        Optional.empty(),
-                        FindingShops.Shops.NONE)
+                        verdict, asked(Language.ENGLISH, Map.of("compare", step)), PackContent.NONE, BrandContent.NONE)
                 .comparing();
     }
 
@@ -475,16 +469,11 @@ class ItemPageTest {
     }
 
     private static ItemPage page(Verdict verdict, Language language) {
-        return new ItemPage(
-                verdict,
-                BrandLook.PLAIN,
-                asked(language, Map.of()),
-                PackContent.NONE,
-                Optional.empty(),
-                FindingShops.Shops.NONE);
+        return new ItemPage(verdict, asked(language, Map.of()), PackContent.NONE, BrandContent.NONE);
     }
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {
-        return PageRequest.of(new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", language, parameters::get);
+        return PageRequest.of(
+                new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", Texts.in(language), parameters::get);
     }
 }

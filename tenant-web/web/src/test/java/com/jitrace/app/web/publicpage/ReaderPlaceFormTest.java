@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,7 @@ class ReaderPlaceFormTest {
     }
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {
-        return PageRequest.of(new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", language, parameters::get);
+        return PageRequest.of(
+                new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", Texts.in(language), parameters::get);
     }
 }

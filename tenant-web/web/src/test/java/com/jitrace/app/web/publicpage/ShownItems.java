@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public final class ShownItems {
         PageRequest asked = PageRequest.of(
                 Address.ofPath("/c/" + code).orElseThrow(),
                 "https://check.example",
-                Language.ENGLISH,
+                Texts.in(Language.ENGLISH),
                 parameter -> null);
         return application
                 .the(PageMaker.class)

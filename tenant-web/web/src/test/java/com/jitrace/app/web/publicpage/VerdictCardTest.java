@@ -45,12 +45,13 @@ class VerdictCardTest {
             State state, String reasons, String colour, String symbol, String button, String label) {
         Wording wording = new Wording(verdict(state, reasons), Texts.in(Language.ENGLISH));
         VerdictCard card = new VerdictCard(
-                wording, PageRequest.of(new Address(Optional.empty(), "ABC"), "", Language.ENGLISH, name -> null));
+                wording,
+                PageRequest.of(new Address(Optional.empty(), "ABC"), "", Texts.in(Language.ENGLISH), name -> null));
 
         assertThat(List.of(wording.colour(), card.symbol(), wording.label())).containsExactly(colour, symbol, label);
         assertThat(List.of(card.isWarning(), card.isOtherRegion(), card.isPlaceOffered()))
                 .containsExactly(button.equals("report"), button.equals("shop"), button.equals("place"));
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             Wording words = new Wording(wording.verdict(), Texts.in(language));
             assertThat(words.label() + words.headline() + words.advice()).doesNotContain("verdict.", "{");
         }

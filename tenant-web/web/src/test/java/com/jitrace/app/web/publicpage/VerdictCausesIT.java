@@ -31,7 +31,7 @@ class VerdictCausesIT {
         assertSays(item, "OPEN", "released the item for sale. No sale or recall", "商品已正常出厂");
 
         BRAND.partner().holds(wine.items(0, 4));
-        assertSays(item + "region=DE-HH&", "MATCH", "4 of 4 checks fit. Now compare the item", "4项核对均相符");
+        assertSays(item + "region=DE-HH&", "MATCH", "4 of 4 checks fit. Look closely at the item", "4项核对均相符");
 
         BRAND.partner()
                 .distributor

@@ -11,6 +11,8 @@ import com.jitrace.app.web.publicpage.LinkAnswers;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
+import com.jitrace.app.web.publicpage.VoucherServlet;
+import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.DescriptionServlet;
@@ -47,6 +49,8 @@ public final class WebBeans implements Extension {
             EpcisServlet.class,
             ItemServlet.class,
             ElectronicLabelServlet.class,
+            VoucherServlet.class,
+            LanguageFileServlet.class,
             PassportServlet.class,
             LegalServlet.class,
             MediaServlet.class,

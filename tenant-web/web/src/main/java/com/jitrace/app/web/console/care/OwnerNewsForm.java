@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.care;
 import com.jitrace.app.consumer.message.BrandNews;
 import com.jitrace.app.consumer.message.SendingBrandNews;
 import com.jitrace.app.consumer.service.CareRefusal;
-import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ public class OwnerNewsForm {
 
     public @Nullable String send() {
         Optional<CareRefusal> refusal = news.send(new SendingBrandNews.NewsDraft(
-                Optional.of(product).filter(id -> !id.isEmpty()), Language.named(language), title, text));
+                Optional.of(product).filter(id -> !id.isEmpty()), Languages.ofConsumer(language), title, text));
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))
                 : shell.go("aftersales", "aftersales.news-queued");

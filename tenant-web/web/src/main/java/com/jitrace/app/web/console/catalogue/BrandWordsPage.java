@@ -1,21 +1,22 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.BrandColour;
+import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.BrandText;
+import com.jitrace.app.goods.catalogue.PageBlock;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Edits the brand's text on the pages of its items, in every language, with a preview of every state. */
+/** Edits how the pages of the brand's items look, and its text in the language of {@code ?tab=}, with a preview of every state. */
 @Named
 @RequestScoped
 public class BrandWordsPage {
@@ -35,8 +36,12 @@ public class BrandWordsPage {
 
     private final PresentingBrand presenting;
     private final Shell shell;
-    private @Nullable List<Form> forms;
-    private @Nullable String colour;
+    private final List<String> order = new ArrayList<>();
+    private String greeting = "";
+    private String care = "";
+    private String link = "";
+    private String colour = "";
+    private String accent = "";
 
     @Inject
     BrandWordsPage(PresentingBrand presenting, Shell shell) {
@@ -44,67 +49,32 @@ public class BrandWordsPage {
         this.shell = shell;
     }
 
-    /** The text of one language as typed. */
-    public static final class Form {
-        private final Language language;
-        private String greeting;
-        private String care;
-        private String link;
-
-        Form(Language language, BrandText text) {
-            this.language = language;
-            this.greeting = text.greeting();
-            this.care = text.care();
-            this.link = text.link();
-        }
-
-        BrandText text() {
-            return new BrandText(greeting, care, link);
-        }
-
-        public String getTag() {
-            return language.tag();
-        }
-
-        public String getName() {
-            return language.ownName();
-        }
-
-        public String getGreeting() {
-            return greeting;
-        }
-
-        public void setGreeting(@Nullable String greeting) {
-            this.greeting = greeting == null ? "" : greeting;
-        }
-
-        public String getCare() {
-            return care;
-        }
-
-        public void setCare(@Nullable String care) {
-            this.care = care == null ? "" : care;
-        }
-
-        public String getLink() {
-            return link;
-        }
-
-        public void setLink(@Nullable String link) {
-            this.link = link == null ? "" : link;
-        }
+    @PostConstruct
+    void begin() {
+        BrandText text = presenting.all().getOrDefault(language().tag(), BrandText.NONE);
+        greeting = text.greeting();
+        care = text.care();
+        link = text.link();
+        BrandLook look = presenting.look();
+        colour = look.colour().hex();
+        accent = look.accent().hex();
+        look.blocks().forEach(block -> order.add(block.name()));
     }
 
-    /** One form for each language, in the product's order of languages. */
-    public List<Form> getForms() {
-        if (forms == null) {
-            Map<String, BrandText> kept = presenting.all();
-            forms = new ArrayList<>();
-            for (Language language : Language.values()) {
-                forms.add(new Form(language, kept.getOrDefault(language.tag(), BrandText.NONE)));
-            }
-        }
-        return forms;
+    public Language language() {
+        return Language.ofTag(shell.parameter("tab")).orElse(shell.text().language());
+    }
+
+    /** The languages that have a text. */
+    public List<Language> written() {
+        return presenting.all().entrySet().stream()
+                .filter(one -> !one.getValue().isEmpty())
+                .map(one -> new Language(one.getKey()))
+                .toList();
+    }
+
+    public List<PageBlock> blocks() {
+        return List.of(PageBlock.values());
     }
 
     public record Choice(String id, String label) {}
@@ -116,24 +86,60 @@ public class BrandWordsPage {
                 .toList();
     }
 
+    public @Nullable String save() {
+        if (BrandColour.read(colour).isEmpty() || BrandColour.read(accent).isEmpty()) {
+            return shell.refuse(shell.say("brand-page.colour-bad"));
+        }
+        List<String> faults = presenting.keep(Map.of(language().tag(), new BrandText(greeting, care, link)));
+        if (!faults.isEmpty()) {
+            faults.forEach(fault -> shell.refuse(shell.say(fault, BrandText.CHARACTERS_MAX)));
+            return null;
+        }
+        presenting.keep(presenting.look().with(colour, accent, String.join(",", order)));
+        return shell.go("brand?tab=" + language().tag(), "brand-page.saved");
+    }
+
+    public List<String> getOrder() {
+        return order;
+    }
+
+    public String getGreeting() {
+        return greeting;
+    }
+
+    public void setGreeting(@Nullable String greeting) {
+        this.greeting = greeting == null ? "" : greeting;
+    }
+
+    public String getCare() {
+        return care;
+    }
+
+    public void setCare(@Nullable String care) {
+        this.care = care == null ? "" : care;
+    }
+
+    public String getLink() {
+        return link;
+    }
+
+    public void setLink(@Nullable String link) {
+        this.link = link == null ? "" : link;
+    }
+
     public String getColour() {
-        return colour == null ? presenting.look().colour().hex() : colour;
+        return colour;
     }
 
     public void setColour(@Nullable String colour) {
-        this.colour = colour;
+        this.colour = colour == null ? "" : colour;
     }
 
-    public @Nullable String save() {
-        Optional<BrandColour> chosen = BrandColour.read(getColour());
-        if (chosen.isEmpty()) {
-            return shell.refuse(shell.say("brand-page.colour-bad"));
-        }
-        Map<String, BrandText> words = new LinkedHashMap<>();
-        getForms().forEach(form -> words.put(form.getTag(), form.text()));
-        List<String> faults = presenting.keep(words);
-        chosen.filter(one -> faults.isEmpty()).ifPresent(presenting::keep);
-        faults.forEach(fault -> shell.refuse(shell.say(fault, BrandText.CHARACTERS_MAX)));
-        return faults.isEmpty() ? shell.go("brand", "brand-page.saved") : null;
+    public String getAccent() {
+        return accent;
+    }
+
+    public void setAccent(@Nullable String accent) {
+        this.accent = accent == null ? "" : accent;
     }
 }

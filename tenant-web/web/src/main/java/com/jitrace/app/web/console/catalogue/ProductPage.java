@@ -13,6 +13,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.AttributeForm;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
@@ -121,6 +122,13 @@ public class ProductPage implements Serializable {
         for (int i = 0; i < EMPTY_VENDORS && vendors.size() < ProductData.VENDORS_MAX; i++) {
             vendors.add(new VendorRow());
         }
+    }
+
+    public void addLanguage(String tag) {
+        Language.ofTag(tag)
+                .filter(language ->
+                        translations.stream().noneMatch(row -> row.getLanguage().equals(language)))
+                .ifPresent(language -> translations.add(new TranslationRow(language, Translation.NONE)));
     }
 
     public void addLink() {

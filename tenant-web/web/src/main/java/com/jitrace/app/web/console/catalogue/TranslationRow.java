@@ -3,9 +3,11 @@ package com.jitrace.app.web.console.catalogue;
 import com.jitrace.app.goods.catalogue.Translation;
 import com.jitrace.app.text.Language;
 import java.io.Serializable;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A product's words in one language, in the form. */
@@ -17,19 +19,22 @@ public final class TranslationRow implements Serializable {
     private String description;
     private String signs;
 
-    private TranslationRow(Language language, Translation words) {
+    TranslationRow(Language language, Translation words) {
         this.language = language;
         name = words.name();
         description = words.description();
         signs = String.join("\n", words.signs());
     }
 
-    /** A row for each language of the pages. */
+    /** A row for each language of the console, and for each further one that has words. */
     static List<TranslationRow> of(Map<String, Translation> translations) {
-        return Arrays.stream(Language.values())
+        return Stream.concat(
+                        Language.CONSOLE.stream(),
+                        translations.keySet().stream().sorted().map(Language::new))
+                .distinct()
                 .map(language ->
                         new TranslationRow(language, translations.getOrDefault(language.tag(), Translation.NONE)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     Translation words() {

@@ -34,7 +34,7 @@ public class LegalEditor {
     public List<LegalEntry> entries() {
         List<LegalText> all = pages.all();
         return Stream.of(LegalKind.values())
-                .flatMap(kind -> Stream.of(Language.values())
+                .flatMap(kind -> Language.CONSOLE.stream()
                         .map(language -> new LegalEntry(
                                 kind.id(),
                                 language,
@@ -47,19 +47,19 @@ public class LegalEditor {
     }
 
     public Language language() {
-        return here.choice("tab", Language.ENGLISH);
+        return Language.named(here.text("tab")).orElse(Language.ENGLISH);
     }
 
     public @Nullable String save() {
         return messages.tell(
-                "legal?kind=" + kind().id() + "&tab=" + language().name(),
+                "legal?kind=" + kind().id() + "&tab=" + language().tag(),
                 "legal.saved",
                 pages.publish(kind(), language(), getContent()));
     }
 
     private static String stored(List<LegalText> all, LegalKind kind, Language language) {
         return all.stream()
-                .filter(one -> one.kind() == kind && one.language() == language)
+                .filter(one -> one.kind() == kind && one.language().equals(language))
                 .map(LegalText::content)
                 .findFirst()
                 .orElse("");

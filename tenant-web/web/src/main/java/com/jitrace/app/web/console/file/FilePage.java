@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.file;
 
+import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
+import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
@@ -110,8 +112,9 @@ public class FilePage {
         return switch (kind()) {
             case CatalogueImporter.KIND -> "products";
             case MovementImporter.KIND -> shell.goodsPage();
+            case TranslationImporter.KIND -> "brand";
+            case VoucherImporter.KIND -> "aftersales";
             case LineImporter.KIND -> "pack";
-
             case RecordImporter.KIND -> "partrecords";
             case WasteImporter.KIND -> "printing";
             case "" -> "home";
@@ -121,8 +124,13 @@ public class FilePage {
 
     public String listAddress() {
         return "/console/" + listPage() + ".xhtml"
-                + file().filter(file -> file.kind().equals(WasteImporter.KIND))
-                        .map(file -> "?id=" + here.encoded(file.options().text(WasteImporter.ORDER)))
+                + file().map(file -> file.options()
+                                .text(
+                                        file.kind().equals(WasteImporter.KIND)
+                                                ? WasteImporter.ORDER
+                                                : VoucherImporter.CAMPAIGN))
+                        .filter(id -> !id.isEmpty())
+                        .map(id -> "?id=" + here.encoded(id))
                         .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.file;
 
+import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
@@ -81,6 +82,10 @@ public class UploadForm {
         return upload(
                 PassportImporter.KIND,
                 PassportImporter.options(pack, subject, shell.text().language()));
+    }
+
+    public @Nullable String checkVouchers() throws IOException {
+        return upload(VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, shell.parameter("id")));
     }
 
     public @Nullable String checkWaste(String printed) throws IOException {

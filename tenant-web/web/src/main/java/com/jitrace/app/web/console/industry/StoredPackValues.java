@@ -1,7 +1,8 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.goods.catalogue.ProductFields;
-import com.jitrace.app.goods.context.ProductLabels;
+import com.jitrace.app.goods.context.ElectronicLabels;
+import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,26 +16,26 @@ import java.util.stream.Collectors;
 @Named
 @RequestScoped
 public class StoredPackValues {
-    private final ProductLabels labels;
+    private final ElectronicLabels labels;
     private final ProductFields fields;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    StoredPackValues(ProductLabels labels, ProductFields fields, CurrentUser user, Shell shell) {
+    StoredPackValues(ElectronicLabels labels, ProductFields fields, CurrentUser user, Shell shell) {
         this.labels = labels;
         this.fields = fields;
         this.user = user;
         this.shell = shell;
     }
 
-    /** The address of the product's electronic label, if it has one. */
-    public List<String> electronicLabel(String gtin) {
-        return labels
-                .electronic(user.required().organisation(), gtin, List.of())
-                .map(label -> shell.site() + "/label/" + gtin)
-                .stream()
-                .toList();
+    /** The product's electronic labels, newest first. */
+    public List<ElectronicLabels.Edition> electronicLabels(String gtin) {
+        return labels.find(
+                        user.required().organisation(),
+                        new LabelAddress(gtin, LabelAddress.Selector.PRODUCT, ""),
+                        List.of())
+                .all();
     }
 
     public String inOneLine(Map<String, String> values) {

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelStock;
 import com.jitrace.app.goods.label.ProofingLabels;
 import com.jitrace.app.goods.label.Symbology;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -30,6 +31,7 @@ public class DesignsPage {
     private String symbol = "";
     private String english = "";
     private String chinese = "";
+    private String language = "";
     private final Map<String, Boolean> parts = new HashMap<>();
     private List<DesigningLabels.Saved> all = List.of();
     private final Map<LabelDesign, LabelPreview> previews = new HashMap<>();
@@ -58,6 +60,7 @@ public class DesignsPage {
         symbol = design.symbol().name();
         english = design.english();
         chinese = design.chinese();
+        language = design.language().map(Language::tag).orElse("");
         Stream.of(LabelDesign.LabelPart.values()).forEach(part -> parts.put(part.name(), design.has(part)));
     }
 
@@ -96,17 +99,18 @@ public class DesignsPage {
 
     private LabelDesign typed() {
         return new LabelDesign(
-                name,
-                LabelStock.valueOf(stock),
-                TypedNumber.of(width).orElse(LabelDesign.STANDARD.width()),
-                TypedNumber.of(height).orElse(LabelDesign.STANDARD.height()),
-                TypedNumber.of(dpi).orElse(0),
-                Symbology.valueOf(symbol),
-                Stream.of(LabelDesign.LabelPart.values())
-                        .filter(part -> parts.getOrDefault(part.name(), false))
-                        .collect(Collectors.toSet()),
-                english,
-                chinese);
+                        name,
+                        LabelStock.valueOf(stock),
+                        TypedNumber.of(width).orElse(LabelDesign.STANDARD.width()),
+                        TypedNumber.of(height).orElse(LabelDesign.STANDARD.height()),
+                        TypedNumber.of(dpi).orElse(0),
+                        Symbology.valueOf(symbol),
+                        Stream.of(LabelDesign.LabelPart.values())
+                                .filter(part -> parts.getOrDefault(part.name(), false))
+                                .collect(Collectors.toSet()),
+                        english,
+                        chinese)
+                .in(Language.ofTag(language));
     }
 
     public Map<String, Boolean> getParts() {
@@ -175,5 +179,13 @@ public class DesignsPage {
 
     public void setChinese(@Nullable String chinese) {
         this.chinese = chinese == null ? "" : chinese.strip();
+    }
+
+    public String getLanguage() {
+        return language;
+    }
+
+    public void setLanguage(@Nullable String language) {
+        this.language = language == null ? "" : language;
     }
 }

@@ -37,7 +37,7 @@ public class QuestionsPage {
     /** The brand's words in this page's language. */
     public String words(AnsweringRecalls.HolderQuestion question) {
         return question.notice()
-                .map(notice -> notice.in(shell.text().language().tag()))
+                .map(notice -> notice.in(shell.text()))
                 .map(notice -> notice.reason() + " · " + notice.remedy())
                 .orElse("");
     }

@@ -50,9 +50,7 @@ public class RecallList {
 
     /** What is wrong with the goods, in the user's language if the brand has translated it. */
     public String reason(Recalling.Published recall) {
-        return recall.notice()
-                .map(notice -> notice.in(shell.text().language().tag()).reason())
-                .orElse("");
+        return recall.notice().map(notice -> notice.in(shell.text()).reason()).orElse("");
     }
 
     public List<Recalling.Requested> waiting() {

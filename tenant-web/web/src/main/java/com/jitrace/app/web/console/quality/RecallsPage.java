@@ -83,12 +83,13 @@ public class RecallsPage {
         if (notice.isEmpty()) {
             return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
         }
+        String lacking = words.lacking(scopes, notice.get());
         return recalling.ask(scopes, notice.get()) instanceof Recalling.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
-                : shell.go("recalls", "recalls.asked");
+                : shell.go("recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
     }
 
-    private List<Scope> scopes() {
+    public List<Scope> scopes() {
         return lotOrUnit.isBlank()
                 ? scope().stream().toList()
                 : recalling.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));

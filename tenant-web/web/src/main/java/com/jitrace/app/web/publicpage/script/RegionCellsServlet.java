@@ -36,7 +36,7 @@ public class RegionCellsServlet extends HttpServlet {
 
     /** {@code code TAB name TAB cells}: a cell is row·1440 + column from the south-west, in base 36, as the difference from the previous one. */
     private static byte[] lines(String tag) {
-        Language language = Language.named(tag).orElseThrow();
+        Language language = new Language(tag);
         return Cities.cells().entrySet().stream()
                 .map(region -> region.getKey() + "\t" + Regions.name(region.getKey(), language) + "\t"
                         + differences(region.getValue()))

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage.script;
 
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import jakarta.json.JsonObject;
@@ -36,6 +37,12 @@ public class ScriptWordsServlet extends HttpServlet {
     private static JsonObject ofApp(Texts text) {
         JsonObjectBuilder words = JsonFactory.object();
         text.startingWith("m.").forEach(words::add);
+        JsonObjectBuilder languages = JsonFactory.object();
+        Languages.options().forEach(option -> languages.add(option.tag(), option.name()));
+        words.add("languages", languages)
+                .add("language", text.language().tag())
+                .add("direction", text.language().direction())
+                .add("page.language", text.say("page.language"));
         return words.build();
     }
 

@@ -32,7 +32,7 @@ public class LegalServlet extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Texts text = Texts.in(ItemServlet.chosen(request));
+        Texts text = ItemServlet.consoleTexts(request);
         String id = Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1);
         Optional<LegalText> page = LegalKind.withId(id).flatMap(kind -> pages.find(kind, text.language()));
         response.setHeader("Vary", "Accept-Language");

@@ -65,7 +65,7 @@ public class TrustServlet extends HttpServlet {
     }
 
     private void page(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Texts text = Texts.in(ItemServlet.chosen(request));
+        Texts text = ItemServlet.consoleTexts(request);
         int number = Optional.ofNullable(request.getParameter("page"))
                 .filter(digits -> digits.matches("[0-9]{1,3}"))
                 .map(Integer::valueOf)

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.message.SendingBrandNews;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -30,7 +31,7 @@ public class OwnerNewsResource {
             @Schema(description = "Only to owners of this product")
             Optional<String> product,
 
-            @Schema(description = "Only to owners who use en or zh-CN")
+            @Schema(description = "Only to owners who use this language, like fr")
             Optional<String> language) {}
 
     public record SentOwnerNews(
@@ -58,7 +59,8 @@ public class OwnerNewsResource {
     @Operation(operationId = "sendOwnerNews", summary = "Send news to owners who chose to get it")
     public void send(OwnerNewsRequest request) {
         Optional<Language> language = request.language()
-                .map(tag -> Language.named(tag).orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN")));
+                .map(tag -> Languages.ofConsumer(tag)
+                        .orElseThrow(() -> Requests.wrongForm("language", "a tag like fr or zh-CN")));
         CareAnswers.requireDone(news.send(
                 new SendingBrandNews.NewsDraft(request.product(), language, request.title(), request.text())));
     }

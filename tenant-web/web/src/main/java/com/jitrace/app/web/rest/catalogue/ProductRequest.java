@@ -58,7 +58,9 @@ public record ProductRequest(
             @Schema(description = "From /media") String sha256, String title, String language) {}
 
     public record TranslationRequest(
-            @Schema(enumeration = {"en", "zh-CN"}) String language,
+            @Schema(description = "A tag like fr, pt-BR or zh-CN")
+            String language,
+
             Optional<String> name,
             Optional<String> description,
             Optional<List<String>> signs) {}

@@ -61,7 +61,7 @@ public class CertificatesResource {
     public JsonObject check(CertificateCheck request, @BeanParam AnswerLanguage language) {
         return certifying
                 .check(request.sha256())
-                .map(known -> OwnableItemJson.ofCertificate(known.item(), language.chosen(), known.holds()))
+                .map(known -> OwnableItemJson.ofCertificate(known.item(), language.ofConsumer(), known.holds()))
                 .orElseThrow(Requests::notFound);
     }
 

@@ -50,7 +50,7 @@ public class CitiesResource {
             @BeanParam AnswerLanguage answerLanguage) {
         String given = typed.strip();
         String name = given.substring(0, Math.min(given.length(), NAME_CHARACTERS_MAX));
-        Language language = answerLanguage.chosen();
+        Language language = answerLanguage.ofConsumer();
         Map<String, NamedPlace> byRegion = new LinkedHashMap<>();
         Cities.named(name).stream()
                 .filter(city -> Regions.known(city.region()))

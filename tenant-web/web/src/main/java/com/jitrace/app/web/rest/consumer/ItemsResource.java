@@ -11,6 +11,7 @@ import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -83,7 +84,8 @@ public class ItemsResource {
                                     "An ISO 3166-2 code like DE-HH, or a country like DE; adds the check of the place")
                     @Nullable
                     String region,
-            @QueryParam("lang") @Parameter(description = "zh-CN for a headline in Chinese") @Nullable String language,
+            @QueryParam("lang") @Parameter(description = "The headline's language, like fr or zh-CN") @Nullable
+                    String language,
             @QueryParam("e")
                     @Parameter(description = "From the link of an NFC tap, with c; the pair counts once")
                     @Nullable
@@ -144,7 +146,7 @@ public class ItemsResource {
         JsonObject json = VerdictJson.of(
                 verdict,
                 proving.prove(answer),
-                language.flatMap(Language::named).orElse(Language.ENGLISH));
+                language.flatMap(Languages::ofConsumer).orElse(Language.ENGLISH));
         // bytes have a known length, so they are sent at once and not in chunks
         return Response.ok(json.toString().getBytes(StandardCharsets.UTF_8)).build();
     }

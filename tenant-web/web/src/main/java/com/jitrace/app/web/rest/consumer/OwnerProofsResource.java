@@ -102,7 +102,7 @@ public class OwnerProofsResource {
     public Response certify(@BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         OwnerRequest signed = request.signed();
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
-        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, language.chosen()));
+        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, language.ofConsumer()));
         return Response.ok(file, CertifyingOwners.FORMS.get(signed.subject())).build();
     }
 }

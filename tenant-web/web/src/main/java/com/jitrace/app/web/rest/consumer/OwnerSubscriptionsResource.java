@@ -93,7 +93,8 @@ public class OwnerSubscriptionsResource {
             description = "Signed with the act push; for is endpoint, p256dh and auth, separated by spaces.")
     public OwnerSubscriptions addPhone(
             @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
-        return OwnerSubscriptions.of(subscribing.addPhone(calls.item(address), request.signed(), language.chosen()));
+        return OwnerSubscriptions.of(
+                subscribing.addPhone(calls.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST
@@ -107,7 +108,7 @@ public class OwnerSubscriptionsResource {
     public OwnerSubscriptions setMail(
             @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         OwnerCalls.unlessTooSoon(visitors.giveMailAddress(ClientAddress.of(http)));
-        return OwnerSubscriptions.of(subscribing.setMail(calls.item(address), request.signed(), language.chosen()));
+        return OwnerSubscriptions.of(subscribing.setMail(calls.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST

@@ -59,7 +59,7 @@ public class OwnersResource {
     @APIResponseSchema(value = OwnableItemAnswer.class, responseCode = "200")
     public JsonObject owner(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
         OwnableItem item = calls.item(address);
-        return OwnableItemJson.withCode(item, language.chosen(), rules.haveRenounce(), relay.isWaiting(item));
+        return OwnableItemJson.withCode(item, language.ofConsumer(), rules.haveRenounce(), relay.isWaiting(item));
     }
 
     @POST

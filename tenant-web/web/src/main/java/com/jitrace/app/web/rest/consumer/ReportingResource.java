@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.Problem;
@@ -99,7 +100,7 @@ public class ReportingResource {
         }
         String gtin = address.gtin();
         String serial = address.serial();
-        Language language = request.language().flatMap(Language::named).orElse(Language.ENGLISH);
+        Language language = request.language().flatMap(Languages::ofConsumer).orElse(Language.ENGLISH);
         CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, place, language);
         Reporting.Outcome outcome = reporting.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),

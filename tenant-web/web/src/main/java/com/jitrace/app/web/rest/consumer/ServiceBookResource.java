@@ -48,7 +48,7 @@ public class ServiceBookResource {
     @GET
     @Operation(operationId = "getServiceBook", summary = "Get the warranty and the service book")
     public ServiceBookAnswer read(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
-        ReadingServiceBooks.ItemCare care = books.read(calls.item(address), language.chosen());
+        ReadingServiceBooks.ItemCare care = books.read(calls.item(address), language.ofConsumer());
         return new ServiceBookAnswer(
                 care.warranty()
                         .map(one -> new ItemWarranty(

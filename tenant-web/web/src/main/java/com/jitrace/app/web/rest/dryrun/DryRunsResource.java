@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.dryrun;
 
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
+import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
@@ -78,6 +79,17 @@ public class DryRunsResource {
     @Operation(operationId = "tryLotFile", summary = "Try a file of lots")
     public DryRunAnswer lots(@BeanParam IgnoredColumns ignored, byte[] file) {
         return answer(ignored.in(LotImporter.KIND, ImportOptions.NONE), file);
+    }
+
+    @POST
+    @Path("translations")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryTranslationFile", summary = "Try a file of translations")
+    public DryRunAnswer translations(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(TranslationImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST

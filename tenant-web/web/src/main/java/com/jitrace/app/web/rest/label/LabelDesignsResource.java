@@ -9,6 +9,7 @@ import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Note;
@@ -59,19 +60,23 @@ public class LabelDesignsResource {
             Optional<Symbology> symbol,
             Optional<List<LabelDesign.LabelPart>> parts,
             Optional<String> english,
-            Optional<String> chinese) {
+            Optional<String> chinese,
+
+            @Schema(description = "A tag like fr, for the words in english, the captions and the product's name")
+            Optional<String> language) {
         LabelDesign design() {
             LabelDesign usual = LabelDesign.STANDARD;
             return new LabelDesign(
-                    name,
-                    stock.orElse(usual.stock()),
-                    width.orElse(usual.width()),
-                    height.orElse(usual.height()),
-                    dpi.orElse(usual.dpi()),
-                    symbol.orElse(usual.symbol()),
-                    parts.map(Set::copyOf).orElse(usual.parts()),
-                    english.orElse(usual.english()),
-                    chinese.orElse(usual.chinese()));
+                            name,
+                            stock.orElse(usual.stock()),
+                            width.orElse(usual.width()),
+                            height.orElse(usual.height()),
+                            dpi.orElse(usual.dpi()),
+                            symbol.orElse(usual.symbol()),
+                            parts.map(Set::copyOf).orElse(usual.parts()),
+                            english.orElse(usual.english()),
+                            chinese.orElse(language.isPresent() && english.isPresent() ? "" : usual.chinese()))
+                    .in(language.map(Requests::languageTag).map(Language::new));
         }
     }
 
@@ -86,6 +91,7 @@ public class LabelDesignsResource {
             List<LabelDesign.LabelPart> parts,
             String english,
             String chinese,
+            Optional<String> language,
 
             @Schema(description = "Warnings, in the answer to saving it")
             Optional<List<Note>> notes) {
@@ -102,6 +108,7 @@ public class LabelDesignsResource {
                     design.parts().stream().sorted().toList(),
                     design.english(),
                     design.chinese(),
+                    design.language().map(Language::tag),
                     Note.of(warnings));
         }
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.quality;
 
+import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.web.rest.Requests;
 import java.util.HashMap;
@@ -16,10 +17,16 @@ public interface RecallWords {
     String remedy();
 
     record RecallTranslation(
-            @Schema(description = "en or zh-CN") String language, String reason, String remedy)
-            implements RecallWords {}
+            @Schema(description = "A tag like fr, pt-BR or zh-CN")
+            String language,
+
+            String reason,
+            String remedy) implements RecallWords {}
 
     default RecallNotice notice(List<RecallTranslation> translations) {
+        if (translations.size() > ProductData.LANGUAGES_MAX) {
+            throw Requests.wrongForm("translations", "a list of at most " + ProductData.LANGUAGES_MAX + " languages");
+        }
         Map<String, RecallNotice> byLanguage = new HashMap<>();
         translations.forEach(one -> byLanguage.put(Requests.languageTag(one.language()), one.notice(List.of())));
         try {

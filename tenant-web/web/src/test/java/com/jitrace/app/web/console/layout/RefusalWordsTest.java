@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RefusalWordsTest {
     @Test
     void everyReasonOfTheChainReadsAsASentenceThatSaysWhatToDo() {
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             for (Reason reason : Reason.values()) {
                 assertThat(Texts.in(language).say("refusal." + reason))
                         .as("%s in %s", reason, language)

@@ -16,7 +16,7 @@ class ObservationWordsTest {
 
     @Test
     void everyReasonThatAGateWritesOnTheChainHasWordsInAJourney() {
-        for (Language language : Language.values()) {
+        for (Language language : Language.CONSOLE) {
             assertThat(OBSERVED).allMatch(reason -> Texts.in(language).has("observed." + reason.onChain()));
         }
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.BrandColour;
+import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.organisation.account.Role;
@@ -189,7 +189,7 @@ class BrandDomainsIT {
                 .getString("picture");
         BRAND.admin.post("logo", Body.of("picture", picture)).expect(200);
         BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
-            APPLICATION.the(PresentingBrand.class).keep(new BrandColour("#112233"));
+            APPLICATION.the(PresentingBrand.class).keep(BrandLook.PLAIN.with("#112233", "", ""));
             return true;
         });
 

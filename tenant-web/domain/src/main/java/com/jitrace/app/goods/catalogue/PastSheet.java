@@ -1,0 +1,51 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** One version of a product's data. */
+public record PastSheet(int version, long writtenAt, ProductData sheet) {
+    /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
+    public static List<PastSheet> withDistinctAttributes(Session session, String product) {
+        return read(session, product, Sql.of("""
+                SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = p.sheet_hash
+                WHERE p.product_id = ? GROUP BY SHA2(JSON_EXTRACT(s.content, '$.attributes'), 256)""", product));
+    }
+
+    public static Optional<PastSheet> numbered(Session session, String product, int version) {
+        return newest(session, product, Sql.of("version = ?", version));
+    }
+
+    public static Optional<PastSheet> at(Session session, String product, long time) {
+        return newest(session, product, Sql.of("written_at <= ?", time));
+    }
+
+    private static Optional<PastSheet> newest(Session session, String product, Sql condition) {
+        return read(
+                        session,
+                        product,
+                        Sql.of(
+                                "SELECT version, written_at FROM product_version WHERE product_id = ? AND ? ORDER BY version DESC LIMIT 1",
+                                product,
+                                condition))
+                .stream()
+                .findFirst();
+    }
+
+    private static List<PastSheet> read(Session session, String product, Sql chosen) {
+        return Sql.of("""
+                SELECT c.version, c.written_at, d.content FROM (?) c JOIN product_version v ON v.product_id = ? AND v.version = c.version
+                JOIN document d ON d.hash = v.sheet_hash ORDER BY c.version DESC""", chosen, product)
+                .list(
+                        session,
+                        row -> new PastSheet(
+                                row.getInt(1),
+                                row.getLong(2),
+                                ProductData.parse(
+                                        CanonicalJson.parse(row.getString(3).getBytes(StandardCharsets.UTF_8)))));
+    }
+}

@@ -1,0 +1,187 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.goods.translation.BrandPhrase;
+import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.PhraseBook;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Imports a translator's file. A row has a product's words if it has a GTIN, and else any other text of the brand with its translation. */
+@ApplicationScoped
+public class TranslationImporter implements Importer {
+    public static final String KIND = "translations";
+
+    static final int ROWS_MAX = 5_000;
+
+    private static final List<FileField> FIELDS = List.of(
+            FileField.of("language", Header.LANGUAGE).required(),
+            FileField.of("gtin", Header.GTIN),
+            FileField.of("name", Header.NAME, Header.PRODUCT_NAME),
+            FileField.of("description", Header.DESCRIPTION),
+            FileField.of("signs", Header.SIGNS),
+            FileField.of("original", Header.ORIGINAL),
+            FileField.of("translation", Header.TRANSLATION));
+
+    /** What the rows make of the stored data. */
+    private record Draft(Map<Gtin, ProductData> sheets, List<BrandPhrase> phrases, Map<List<String>, Integer> lines) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Versions versions;
+    private final Organisations organisations;
+
+    @Inject
+    TranslationImporter(UnitOfWork unitOfWork, Versions versions, Organisations organisations) {
+        this.unitOfWork = unitOfWork;
+        this.versions = versions;
+        this.organisations = organisations;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS;
+    }
+
+    @Override
+    public Writer check(FileCheck check) {
+        unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), session -> draft(session, check));
+        String party = organisations.brandParty(unitOfWork.user().organisation());
+        // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
+        return run -> unitOfWork.inOwnDatabase(session ->
+                run.whole(session, () -> store(session, FileCheck.of(check.file(), check.options()), party)));
+    }
+
+    private ListOutcome store(Session session, FileCheck check, String party) {
+        Draft draft = draft(session, check);
+        if (!check.isGood()) {
+            return new ListOutcome.NotStored(check.faults());
+        }
+        BrandPhrases.store(session, draft.phrases());
+        List<Versions.Change> changes = new ArrayList<>();
+        draft.sheets()
+                .forEach((gtin, sheet) -> versions.next(session, gtin, sheet).ifPresent(changes::add));
+        return new ListOutcome.Stored(
+                List.of(),
+                check.count(RowChange.RowEffect.ADD),
+                check.count(RowChange.RowEffect.CHANGE),
+                changes.isEmpty() ? List.of() : List.of(versions.send(session, unitOfWork.user(), party, changes)));
+    }
+
+    private static Draft draft(Session session, FileCheck check) {
+        Draft draft = new Draft(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
+        List<FieldRow> rows = check.wholeRows();
+        PhraseBook stored = BrandPhrases.read(
+                session, rows.stream().map(row -> row.text("original")).toList());
+        for (FieldRow row : rows) {
+            Optional<Language> language = Language.ofTag(row.text("language"));
+            boolean ofProduct =
+                    !(row.text("gtin") + row.text("name") + row.text("description") + row.text("signs")).isEmpty();
+            String subject =
+                    Gtin.read(row.text("gtin")).map(Gtin::value).orElse(row.text("gtin")) + row.text("original");
+            Optional<Integer> earlier =
+                    language.map(known -> draft.lines().putIfAbsent(List.of(subject, known.tag()), row.line()));
+            if (language.isEmpty()) {
+                check.fault(row.fault("language", "translation.language-bad"));
+            } else if (earlier.isPresent()) {
+                check.fault(row.fault("language", "list.twice", earlier.get()));
+            } else if (ofProduct && !(row.text("original") + row.text("translation")).isEmpty()) {
+                check.fault(row.fault("original", "translation.both-kinds"));
+            } else if (ofProduct) {
+                addProduct(session, check, row, language.get(), draft);
+            } else {
+                addPhrase(check, row, stored, draft);
+            }
+        }
+        if (draft.sheets().size() > CatalogueFile.ROWS_MAX) {
+            check.fault(FieldFault.of("", "translation.many-products", CatalogueFile.ROWS_MAX));
+        }
+        return draft;
+    }
+
+    private static void addPhrase(FileCheck check, FieldRow row, PhraseBook stored, Draft draft) {
+        BrandPhrase phrase = new BrandPhrase(row.text("original"), row.text("language"), row.text("translation"));
+        phrase.faults().forEach(fault -> check.fault(fault.inLine(row.line())));
+        String before = stored.of(phrase.original()).getOrDefault(phrase.language(), "");
+        String after = phrase.translation().isEmpty() ? before : phrase.translation();
+        check.row(
+                row.line(),
+                before.isEmpty() && !after.isEmpty(),
+                RowChange.of(phrase.original() + " · " + phrase.language()).with("translation", before, after));
+        if (!after.equals(before)) {
+            draft.phrases().add(phrase);
+        }
+    }
+
+    private static void addProduct(Session session, FileCheck check, FieldRow row, Language language, Draft draft) {
+        Optional<Gtin> gtin = Gtin.read(row.text("gtin"));
+        Optional<ProductData> known = gtin.map(draft.sheets()::get)
+                .or(() -> gtin.flatMap(one -> Versions.product(session, one))
+                        .filter(product -> !product.isWithdrawn())
+                        .map(Product::sheet));
+        if (known.isEmpty()) {
+            check.fault(row.fault("gtin", "translation.no-product"));
+            return;
+        }
+        Translation words = new Translation(
+                row.text("name"),
+                row.text("description"),
+                List.of(row.text("signs").split("\\R|\\|", -1)));
+        ProductData sheet = known.get().withWords(language, words);
+        if (!words.fitsTheLimits()) {
+            check.fault(row.fault("", "product.translation-length"));
+        } else if (sheet.translations().size() > ProductData.LANGUAGES_MAX) {
+            check.fault(row.fault("language", "translation.too-many", ProductData.LANGUAGES_MAX));
+        }
+        check.row(
+                row.line(),
+                sheet.translations().size() > known.get().translations().size(),
+                RowChange.of(sheet.name() + " · " + language)
+                        .withAll(cells(known.get(), language), cells(sheet, language)));
+        draft.sheets().put(gtin.orElseThrow(), sheet);
+    }
+
+    private static Map<String, String> cells(ProductData sheet, Language language) {
+        Translation words = sheet.translations().getOrDefault(language.tag(), Translation.NONE);
+        return Map.of(
+                "name", words.name(), "description", words.description(), "signs", String.join(" | ", words.signs()));
+    }
+}

@@ -1,0 +1,164 @@
+package com.jitrace.app.goods.context;
+
+import com.jitrace.app.extension.PackCalls;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.PastSheet;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.context.LabelAddress.Selector;
+import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.release.ReleasedItems;
+import com.jitrace.app.text.Texts;
+import com.jitrace.spi.PackTexts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Finds the electronic label of a vintage or lot. A product keeps its GTIN when its recipe changes, so a label comes from the version that described those goods. */
+@ApplicationScoped
+public class ElectronicLabels {
+    /**
+     * The label of one vintage or recipe.
+     *
+     * @param since the day on which the product first had these values
+     * @param languages all in which it can be read
+     * @param failed whether a pack has failed; a label is whole or not given at all, because the law may ask for each part
+     */
+    public record Edition(
+            LabelAddress address,
+            String product,
+            LocalDate since,
+            List<ShownSection> sections,
+            List<Locale> languages,
+            boolean failed) {
+        public String name(Texts text) {
+            return address.by() == Selector.VINTAGE
+                    ? text.say("e-label.vintage", address.value())
+                    : text.say("e-label.since", address.value(), text.day(since));
+        }
+
+        private boolean isSameAs(Edition other) {
+            return address.equals(other.address)
+                    || (address.by() == Selector.VERSION
+                            && other.address.by() == Selector.VERSION
+                            && sections.equals(other.sections));
+        }
+    }
+
+    /**
+     * @param meant empty if the address fits several, or none
+     * @param all newest first; none for a product without electronic labels
+     */
+    public record Editions(LabelAddress asked, Optional<Edition> meant, List<Edition> all) {}
+
+    private final Databases databases;
+    private final Catalogue catalogue;
+    private final ItemContexts contexts;
+    private final ContextFacts facts;
+    private final PackCalls calls;
+    private final BrandPhrases phrases;
+    private final Clock clock;
+
+    @Inject
+    ElectronicLabels(
+            Databases databases,
+            Catalogue catalogue,
+            ItemContexts contexts,
+            ContextFacts facts,
+            PackCalls calls,
+            BrandPhrases phrases,
+            Clock clock) {
+        this.databases = databases;
+        this.catalogue = catalogue;
+        this.contexts = contexts;
+        this.facts = facts;
+        this.calls = calls;
+        this.phrases = phrases;
+        this.clock = clock;
+    }
+
+    /** @param wanted the reader's languages, best first */
+    public Editions find(OrganisationId brand, LabelAddress asked, List<Locale> wanted) {
+        return catalogue
+                .withGtin(brand, asked.gtin())
+                .map(product -> find(brand, product, asked, wanted))
+                .orElse(new Editions(asked, Optional.empty(), List.of()));
+    }
+
+    private Editions find(OrganisationId brand, Product product, LabelAddress asked, List<Locale> wanted) {
+        List<Edition> all = new ArrayList<>();
+        for (PastSheet past :
+                databases.read(brand, session -> PastSheet.withDistinctAttributes(session, product.id()))) {
+            edition(brand, product, past, wanted)
+                    .filter(one -> all.stream().noneMatch(one::isSameAs))
+                    .ifPresent(all::add);
+        }
+        Optional<Edition> meant = switch (asked.by()) {
+            case PRODUCT -> all.stream().findFirst().filter(only -> all.size() == 1);
+            case VINTAGE ->
+                all.stream().filter(one -> one.address().equals(asked)).findFirst();
+            case LOT, VERSION ->
+                databases
+                        .read(brand, session -> sheet(session, product, asked))
+                        .flatMap(past -> edition(brand, product, past, wanted))
+                        .flatMap(then -> all.stream().filter(then::isSameAs).findFirst());
+        };
+        return new Editions(asked, meant, List.copyOf(all));
+    }
+
+    private Optional<PastSheet> sheet(Session session, Product product, LabelAddress asked) {
+        if (asked.by() == Selector.VERSION) {
+            return Optional.of(asked.value())
+                    .filter(digits -> digits.matches("[0-9]{1,9}"))
+                    .flatMap(digits -> PastSheet.numbered(session, product.id(), Integer.parseInt(digits)));
+        }
+        // nothing says which recipe a lot has until its first item is released
+        return facts.lot(session, product.id(), asked.value())
+                .flatMap(lot -> ReleasedItems.firstOfLot(session, lot.id()))
+                .flatMap(time -> PastSheet.at(session, product.id(), time));
+    }
+
+    private Optional<Edition> edition(OrganisationId brand, Product product, PastSheet past, List<Locale> wanted) {
+        List<PackItem> items = databases.read(
+                brand,
+                session -> contexts.ofProduct(session, product.id(), product.gtin(), past.sheet(), clock.instant()));
+        List<Optional<List<ShownSection>>> answers = items.stream()
+                .map(item -> calls.electronicLabel(item.translatedBy(values -> phrases.of(brand, values)), wanted))
+                .toList();
+        List<Optional<String>> vintages =
+                items.stream().map(calls::labelVintage).toList();
+        LabelAddress address = vintages.stream()
+                .flatMap(Optional::stream)
+                .filter(vintage -> !vintage.isEmpty())
+                .findFirst()
+                .map(vintage -> new LabelAddress(product.gtin(), Selector.VINTAGE, vintage))
+                .orElse(new LabelAddress(product.gtin(), Selector.VERSION, String.valueOf(past.version())));
+        return Optional.of(new Edition(
+                        address,
+                        past.sheet()
+                                .words(Texts.forTags(wanted.stream().map(Locale::toLanguageTag)))
+                                .name(),
+                        TimeZones.day(past.writtenAt(), ""),
+                        answers.stream()
+                                .flatMap(some -> some.orElse(List.of()).stream())
+                                .toList(),
+                        items.stream()
+                                .flatMap(item -> item.pack().texts().stream())
+                                .map(PackTexts::language)
+                                .distinct()
+                                .toList(),
+                        Stream.concat(answers.stream(), vintages.stream()).anyMatch(Optional::isEmpty)))
+                .filter(edition -> edition.failed() || !edition.sections().isEmpty());
+    }
+}

@@ -1,0 +1,162 @@
+package com.jitrace.app.web.console.care;
+
+import com.jitrace.app.consumer.campaign.Campaign;
+import com.jitrace.app.consumer.campaign.CampaignEffect;
+import com.jitrace.app.consumer.campaign.CampaignForm;
+import com.jitrace.app.consumer.campaign.RunningCampaigns;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The brand's campaigns, and the one of {@code ?id=} with its scan rates, on the page for after sales. */
+@Named
+@RequestScoped
+public class CampaignsForm {
+    public record OpenedCampaign(Campaign campaign, String product, String markets, String during, String before) {}
+
+    private @Nullable ListPage<Campaign> list;
+    private @Nullable List<OpenedCampaign> opened;
+    private String title = "";
+    private String terms = "";
+    private String link = "";
+    private String product = "";
+    private String markets = "";
+    private String from = "";
+    private String until = "";
+
+    private final RunningCampaigns campaigns;
+    private final ListMessages messages;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    CampaignsForm(RunningCampaigns campaigns, ListMessages messages, Here here, Shell shell) {
+        this.campaigns = campaigns;
+        this.messages = messages;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public ListPage<Campaign> list() {
+        if (list == null) {
+            list = ListPage.of(campaigns.count(), here.pageNumber(), campaigns::from);
+        }
+        return list;
+    }
+
+    public String state(Campaign campaign) {
+        return campaign.stateOn(campaigns.today()).name();
+    }
+
+    /** None or one. */
+    public List<OpenedCampaign> opened() {
+        if (opened == null) {
+            opened =
+                    campaigns.find(here.text("id")).map(this::describe).stream().toList();
+        }
+        return opened;
+    }
+
+    private OpenedCampaign describe(Campaign campaign) {
+        CampaignEffect effect = campaigns.effect(campaign);
+        return new OpenedCampaign(
+                campaign,
+                campaigns.productName(campaign),
+                campaign.areas().stream()
+                        .map(area -> Regions.name(area, shell.text().language()))
+                        .collect(Collectors.joining("; ")),
+                inWords(effect.during()),
+                inWords(effect.before()));
+    }
+
+    private String inWords(Optional<CampaignEffect.ScanRate> rate) {
+        return rate.map(one -> shell.say(
+                        "campaign.rate",
+                        one.percent(),
+                        one.scanned(),
+                        one.released(),
+                        one.from().toString(),
+                        one.until().toString()))
+                .orElse(shell.say("campaign.no-rate"));
+    }
+
+    public @Nullable String start() {
+        return switch (campaigns.start(new CampaignForm(title, terms, link, product, markets, from, until))) {
+            case ListOutcome.Stored stored ->
+                shell.go("aftersales?open=import&id=" + stored.ids().getFirst(), "campaign.started");
+            case ListOutcome.NotStored not -> messages.refuse(not.faults());
+        };
+    }
+
+    public @Nullable String end() {
+        return campaigns.end(here.text("id"))
+                ? shell.go(here.again(), "campaign.ended")
+                : shell.refuse(shell.say("campaign.not-open"));
+    }
+
+    public String getTitle() {
+        return title;
+    }
+
+    public void setTitle(@Nullable String title) {
+        this.title = title == null ? "" : title;
+    }
+
+    public String getTerms() {
+        return terms;
+    }
+
+    public void setTerms(@Nullable String terms) {
+        this.terms = terms == null ? "" : terms;
+    }
+
+    public String getLink() {
+        return link;
+    }
+
+    public void setLink(@Nullable String link) {
+        this.link = link == null ? "" : link;
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public void setProduct(@Nullable String product) {
+        this.product = product == null ? "" : product;
+    }
+
+    public String getMarkets() {
+        return markets;
+    }
+
+    public void setMarkets(@Nullable String markets) {
+        this.markets = markets == null ? "" : markets;
+    }
+
+    public String getFrom() {
+        return from;
+    }
+
+    public void setFrom(@Nullable String from) {
+        this.from = from == null ? "" : from;
+    }
+
+    public String getUntil() {
+        return until;
+    }
+
+    public void setUntil(@Nullable String until) {
+        this.until = until == null ? "" : until;
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.web.console.catalogue;
+
+import com.jitrace.app.goods.translation.BrandPhrase;
+import com.jitrace.app.goods.translation.TranslatingPhrases;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The brand's translations of its other texts, on the page of the brand. */
+@Named
+@RequestScoped
+public class PhrasesForm {
+    private @Nullable ListPage<BrandPhrase> list;
+    private String original = "";
+    private String language = "";
+    private String translation = "";
+
+    private final TranslatingPhrases translating;
+    private final ListMessages messages;
+    private final Here here;
+
+    @Inject
+    PhrasesForm(TranslatingPhrases translating, ListMessages messages, Here here) {
+        this.translating = translating;
+        this.messages = messages;
+        this.here = here;
+    }
+
+    public ListPage<BrandPhrase> list() {
+        if (list == null) {
+            list = ListPage.of(translating.count(), here.pageNumber(), translating::from);
+        }
+        return list;
+    }
+
+    public @Nullable String save() {
+        return messages.tell(
+                here.again(), "translation.saved", translating.keep(new BrandPhrase(original, language, translation)));
+    }
+
+    public @Nullable String remove(String id) {
+        translating.remove(id);
+        return messages.tell(here.again(), "translation.saved", List.of());
+    }
+
+    public String getOriginal() {
+        return original;
+    }
+
+    public void setOriginal(@Nullable String original) {
+        this.original = original == null ? "" : original;
+    }
+
+    public String getLanguage() {
+        return language;
+    }
+
+    public void setLanguage(@Nullable String language) {
+        this.language = language == null ? "" : language;
+    }
+
+    public String getTranslation() {
+        return translation;
+    }
+
+    public void setTranslation(@Nullable String translation) {
+        this.translation = translation == null ? "" : translation;
+    }
+}

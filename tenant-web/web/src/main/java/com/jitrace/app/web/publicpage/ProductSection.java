@@ -1,0 +1,96 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.campaign.VoucherOffer;
+import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandText;
+import com.jitrace.app.goods.catalogue.Link;
+import com.jitrace.app.goods.catalogue.Media;
+import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.IssuedItem;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The brand's part of an item's page, below the verdict. */
+public final class ProductSection {
+    private final Wording wording;
+    private final BrandContent brand;
+    private final PageRequest asked;
+
+    ProductSection(Wording wording, BrandContent brand, PageRequest asked) {
+        this.wording = wording;
+        this.brand = brand;
+        this.asked = asked;
+    }
+
+    public BrandLook look() {
+        return wording.warns() ? brand.look().besideWarning() : brand.look();
+    }
+
+    /** The tag of the product's translation that is shown; null for its first words, whose language is not known. */
+    public @Nullable String language() {
+        return wording.verdict()
+                .productAsReleased()
+                .flatMap(sheet -> wording.text().pick(sheet.translations().keySet()))
+                .orElse(null);
+    }
+
+    /** None or one. Beside a warning it has only the way to customer care. */
+    public List<PresentingBrand.Shown> words() {
+        return brand
+                .words()
+                .map(shown -> wording.warns()
+                        ? new PresentingBrand.Shown(
+                                shown.language(),
+                                new BrandText(
+                                        "", shown.text().care(), shown.text().link()))
+                        : shown)
+                .filter(shown -> !shown.text().isEmpty())
+                .stream()
+                .toList();
+    }
+
+    /** None or one. */
+    public List<VoucherOffer> offer() {
+        return brand.offer().filter(any -> wording.isGoodNews()).stream().toList();
+    }
+
+    public String voucherAddress() {
+        return "/voucher" + asked.address().path() + "?" + asked.kept();
+    }
+
+    /** None or one. */
+    public List<Media> video() {
+        List<Media> videos = wording.verdict().product().map(ProductData::media).orElse(List.of()).stream()
+                .filter(file -> file.kind().isVideo())
+                .toList();
+        return forReader(videos, Media::language).limit(1).toList();
+    }
+
+    public String address(Media video) {
+        return video.address(wording.verdict().item().map(IssuedItem::ref).orElse(""));
+    }
+
+    /** Of each type, those in the reader's language. */
+    public List<Link> links() {
+        return wording.verdict().product().map(ProductData::links).orElse(List.of()).stream()
+                .collect(Collectors.groupingBy(Link::type, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(ofType -> forReader(ofType, Link::language))
+                .toList();
+    }
+
+    /** All of them if none is in a language of the reader. */
+    private <T> Stream<T> forReader(List<T> all, Function<T, String> language) {
+        Optional<String> best = wording.text().pick(all.stream().map(language).toList());
+        return all.stream().filter(one -> best.map(language.apply(one)::equals).orElse(true));
+    }
+}

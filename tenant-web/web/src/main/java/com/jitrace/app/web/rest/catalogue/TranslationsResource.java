@@ -1,0 +1,93 @@
+package com.jitrace.app.web.rest.catalogue;
+
+import com.jitrace.app.goods.catalogue.TranslationImporter;
+import com.jitrace.app.goods.translation.BrandPhrase;
+import com.jitrace.app.goods.translation.TranslatingPhrases;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The signed-in brand's translations of its own texts. */
+@Path("translations")
+@Produces("application/json")
+@RequestScoped
+@Allowed(Role.BRAND_ADMIN)
+public class TranslationsResource {
+    public record TranslatedText(
+            @Schema(description = "A text of a label, passport, campaign or recall, exactly as it is stored")
+            String original,
+
+            @Schema(description = "A tag like fr, pt-BR or zh-CN")
+            String language,
+
+            @Schema(description = "An empty one removes the stored one")
+            String translation) {}
+
+    @Inject
+    private TranslatingPhrases translating;
+
+    @Inject
+    private ImportingAtOnce importing;
+
+    @GET
+    @Operation(operationId = "listTranslations", summary = "List translations of the brand's texts")
+    @APIResponseSchema(value = TranslatedText[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(
+                ListPage.ROWS_MAX,
+                translating::from,
+                one -> new TranslatedText(one.original(), one.language(), one.translation()));
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.CATALOGUE)
+    @Operation(operationId = "writeTranslation", summary = "Translate one of the brand's texts")
+    public void write(TranslatedText text) {
+        List<FieldFault> faults =
+                translating.keep(new BrandPhrase(text.original(), text.language(), text.translation()));
+        if (!faults.isEmpty()) {
+            throw new WebApplicationException(ListAnswer.refused(faults));
+        }
+    }
+
+    @POST
+    @Path("imports")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CATALOGUE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importTranslations",
+            summary = "Import translations from CSV or XLSX",
+            description =
+                    "A row has a language, and either gtin, name, description and signs, or original and translation.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(
+                importing.take(ignored.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+    }
+}

@@ -1,0 +1,29 @@
+@param com.jitrace.app.web.publicpage.ItemPage page
+!{var text = page.text();}
+!{var journey = page.journeySection().journey();}
+!{var maps = page.journeySection().map();}
+@if(!journey.isEmpty())
+  <details open="${!maps.isEmpty()}" id="journey" data-testid="journey">
+    <summary data-testid="journey-open">${text.say("page.journey")}</summary>
+    @if(page.journeySection().isMappable() && maps.isEmpty())
+      <p><a href="${page.link("map=1")}#journey" data-testid="show-map">${text.say("journey.map")}</a></p>
+    @endif
+    @for(var map : maps)
+      <svg class="map" viewBox="${map.viewBox()}" role="img" aria-label="${text.say("journey.map.words")}" data-testid="map">
+        <image href="/static/land.svg" width="1440" height="720" />
+        <path d="${map.way()}" fill="none" stroke="currentColor" stroke-width="${map.stroke()}" />
+        @for(var point : map.points())
+          <circle cx="${point.x()}" cy="${point.y()}" r="${map.radius()}" />
+          <text x="${point.x()}" y="${point.y()}" dx="${map.offset()}" font-size="${map.letters()}">${point.steps()}</text>
+        @endfor
+      </svg>
+      <p class="soft">${text.say("journey.map.words")}</p>
+    @endfor
+    <ol class="journey">
+      @for(var stop : journey)
+        <li><strong>${stop.what()}</strong><br />${stop.when()}@if(!stop.where().isEmpty()) · ${stop.where()}@endif<br /><span
+            class="soft">${stop.who()}@if(!stop.remark().isEmpty()) · ${stop.remark()}@endif</span></li>
+      @endfor
+    </ol>
+  </details>
+@endif
