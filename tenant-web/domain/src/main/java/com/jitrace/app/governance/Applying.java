@@ -64,7 +64,6 @@ public class Applying {
     private final Clock clock;
     private final RandomGenerator chance;
     private final Team team;
-    private final Accounts accounts;
     private final CurrentUser user;
 
     @Inject
@@ -75,10 +74,10 @@ public class Applying {
             Clock clock,
             RandomGenerator chance,
             Team team,
-            Accounts accounts,
+            
             CurrentUser user) {
         this.user = user;
-        this.accounts = accounts;
+        
         this.team = team;
         this.databases = databases;
         this.organisations = organisations;
@@ -109,6 +108,7 @@ public class Applying {
     @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
     public Outcome applyAsPartner(BrandRequest wish, Optional<Recipient> to) {
         SignedIn admin = team.leader();
+String login = team.members().stream().filter(one -> one.id().equals(admin.accountId())).findFirst().orElseThrow().login();
         return canBecomeBrand(admin.organisation())
                 ? apply(
                         new BrandRequest(
@@ -117,7 +117,7 @@ public class Applying {
                                 wish.domain(),
                                 wish.prefixes(),
                                 admin.displayName(),
-                                accounts.login(admin.accountId()).toLowerCase(Locale.ROOT),
+                                login.toLowerCase(Locale.ROOT),
                                 wish.codes()),
                         to,
                         Optional.of(admin.organisation()))

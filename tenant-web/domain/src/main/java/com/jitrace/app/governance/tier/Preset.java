@@ -21,7 +21,7 @@ public enum Preset {
     ASSEMBLER(
             "assembler|montagebetrieb|assembleur|ensamblador|组装厂",
             "assemble commission correct destroy disassemble observe pack receive ship unpack"),
-    PARTS_DISTRIBUTOR("parts_?distributor|teilehandler|零部件经销商", "correct observe pack receive ship unpack"),
+    PARTS_DISTRIBUTOR("parts_?distributor|teilehandler|零件经销商", "correct observe pack receive ship unpack"),
     CONTRACT_MANUFACTURER(
             "contract_?(manufacturer|packer)|lohn(hersteller|fertiger)|faconnier|maquilador|代工厂",
             "assemble cancel commission correct destroy disassemble observe pack receive release ship unpack"),

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.ItemName;

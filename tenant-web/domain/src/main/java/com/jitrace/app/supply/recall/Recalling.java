@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;

@@ -2,7 +2,6 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Documents;
-import com.jitrace.app.sync.readmodel.OwnRecall;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Scope;

@@ -1,4 +1,9 @@
-package com.jitrace.app.sync.readmodel;
+package com.jitrace.app.supply.recall;
+import com.jitrace.app.sync.readmodel.CertifiedProduct;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Units;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Limits;
@@ -17,9 +22,9 @@ import org.hibernate.Session;
  *
  * @param id the log index of its first flag
  */
-public record OwnRecall(long id, List<RecallFlag> flags) {
+record OwnRecall(long id, List<RecallFlag> flags) {
     /** Oldest first. One with more ranges than an entry can name is divided. */
-    public static List<OwnRecall> all(Session session) {
+    static List<OwnRecall> all(Session session) {
         Map<Long, List<RecallFlag>> byId = new TreeMap<>();
         Map<Long, Integer> inForce = new HashMap<>();
         Map<List<Object>, Long> continued = new HashMap<>();
@@ -50,17 +55,13 @@ public record OwnRecall(long id, List<RecallFlag> flags) {
             case "product" -> session.find(CertifiedProduct.class, target) != null;
             case "lot" -> session.find(CertifiedLot.class, target) != null;
             case "unit" ->
-                Sql.of(
-                                        "SELECT COUNT(*) FROM rm_unit_event WHERE unit = ? AND act = 'recall' AND author IN (SELECT brand FROM rm_licence)",
-                                        target)
-                                .number(session)
-                        > 0;
+                new Units(session).wasRecalledByOwnBrand(target);
             default -> session.find(CertifiedBatch.class, target) != null;
         };
     }
 
     /** In the order of their goods. */
-    public List<RecallFlag> inForce() {
+    List<RecallFlag> inForce() {
         return flags.stream()
                 .filter(flag -> !flag.lifted())
                 .sorted(Comparator.comparing((RecallFlag flag) -> flag.target().target())
@@ -69,12 +70,12 @@ public record OwnRecall(long id, List<RecallFlag> flags) {
     }
 
     /** As it was published. */
-    public List<RecallFlag> original() {
+    List<RecallFlag> original() {
         return flags.stream().filter(flag -> flag.leafIndex() == id).toList();
     }
 
     /** The items that were repaired, or for which it was lifted otherwise. */
-    public long liftedItems() {
+    long liftedItems() {
         return Math.max(0, items(original()) - items(inForce()));
     }
 
