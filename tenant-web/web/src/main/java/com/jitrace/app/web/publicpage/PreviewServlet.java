@@ -119,8 +119,8 @@ public class PreviewServlet extends HttpServlet {
                 .map(CodeBatch::ref)
                 .flatMap(ref -> codeLookup.findBatch(ref).stream())
                 .map(batch -> batch.item(
-                        Code.withCheck(
-                                batch.ref() + Samples.CODE.substring(batch.ref().length(), Samples.CODE.length() - 1)),
+                        Code.withCheck(batch.ref()
+                                + "0".repeat(Code.LENGTH - 1 - batch.ref().length())),
                         0))
                 .findFirst();
     }
