@@ -23,7 +23,7 @@ export async function signedIn() {
   return worker;
 }
 
-export const codeOf = async scanned => (await import('/static/label-text.js')).codeIn(scanned);
+export const codeOf = async scanned => (await import('/static/label-text.js')).labelIn(scanned);
 
 /** When the item's owner registered it, if no recorded sale stood before that. */
 async function registeredUnsold(scan) {

@@ -1,5 +1,5 @@
 /* The brands' signed lists of recalled codes (docs/spec/recall-list.md), kept for times without a network. */
-import { codeIn } from '/static/label-text.js';
+import { codeIn, serialIn } from '/static/label-text.js';
 import { hex, sha, unb64, verifies, wellFormed } from '/static/verifier.js';
 import { ask } from './server.js';
 import { read, write } from './store.js';
@@ -9,6 +9,7 @@ const SESSION = { credentials: 'same-origin' };
 const REMAINDER_BITS = 24;
 const REF_SYMBOLS = 5;
 const utf8 = text => new TextEncoder().encode(text);
+const hashOf = async printed => hex(await sha(utf8('jitrace/v1/recalled\n' + printed)));
 const kept = () => read('recall-lists', []);
 
 async function checked({ brand, list, key, signature }, old) {
@@ -64,8 +65,10 @@ function inFilter({ filter, bytes }, hash) {
 /** 'recalled'; 'unchecked' when only the server can tell, as for the label of a case; else 'clear'. */
 export async function lookUp(scanned) {
   const [code, lists] = [codeIn(scanned), await kept()];
+  const ofSerial = await hashOf(serialIn(scanned));
+  if (lists.some(list => inFilter(list, ofSerial))) return 'recalled';
   if (!wellFormed(code)) return 'unchecked';
-  const [ref, hash] = [code.slice(0, REF_SYMBOLS), hex(await sha(utf8('jitrace/v1/recalled\n' + code)))];
+  const [ref, hash] = [code.slice(0, REF_SYMBOLS), await hashOf(code)];
   if (lists.some(list => list.batches.includes(ref) || inFilter(list, hash))) return 'recalled';
   return !lists.length || lists.some(list => list.unlisted.includes(ref)) ? 'unchecked' : 'clear';
 }

@@ -2,6 +2,7 @@
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 20;
 const ITEM_LINK = /\/(?:01\/\d{8,14}(?:\/(?:22|10)\/[^/]+){0,2}\/21|c(?!\/.*\/21\/))\/([^/]+)/i;
+const SEPARATOR = /[<{[](?:GS|RS|EOT|FNC1)[>}\]]|[\x1d\x1e\x04\u241d\u241e\u2404~^]/gi;
 const ELEMENT = /^(?:00\d{18}|0[123]\d{14}|1[1-9]\d{6}|20\d{2}|3[1-6]\d{8}|41\d{14}|21.{0,20})/;
 
 const tidy = text => text.replace(/[\s|-]|%20/g, '').toUpperCase().replace(/[IL]/g, '1').replace(/O/g, '0');
@@ -20,13 +21,18 @@ function behindLostSeparator(rest) {
   return [];
 }
 
-function unbracketed(text) {
+function divided(text) {
   const elements = [];
   const others = [];
   for (let rest of text.split('|')) {
     for (let found; (found = rest.match(ELEMENT)); rest = rest.slice(found[0].length)) elements.push(found[0]);
     if (rest) others.push(rest);
   }
+  return {elements, others};
+}
+
+function unbracketed(text) {
+  const {elements, others} = divided(text);
   if (others.length && !elements.some(one => one.startsWith('01'))) return [];
   const serials = elements.filter(one => one.startsWith('21')).map(one => one.slice(2));
   return serials.length ? serials : others.flatMap(behindLostSeparator);
@@ -45,7 +51,7 @@ function enveloped(text) {
 /** The code in its canonical form; a text without one gives something that is no code. */
 export function codeIn(seen) {
   const text = seen.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212]/gu, '-').trim()
-    .replace(/[<{[](?:GS|RS|EOT|FNC1)[>}\]]|[\x1d\x1e\x04\u241d\u241e\u2404~^]/gi, '|')
+    .replace(SEPARATOR, '|')
     .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
   const link = text.split(/[?#]/)[0].match(ITEM_LINK);
   if (link) return tidy(link[1]);
@@ -54,4 +60,28 @@ export function codeIn(seen) {
     : tight.startsWith('[)>') ? enveloped(tight)
     : tight.length > LENGTH + 1 ? unbracketed(tight) : [];
   return tidy(serials.length === 1 ? serials[0] : tight);
+}
+
+/** The name that the label has if it is an adopted serial (docs/spec/codes.md). */
+export function serialIn(seen) {
+  const text = seen.replace(SEPARATOR, '|').replace(/^[\x00-\x20]*(?:\][A-Za-z][0-9A-Za-z])?\|?|[\x00-\x20|]{1,8}$/g, '');
+  const named = (gtin, serial) => gtin && serial && `(01)${gtin.trim().padStart(14, '0')}(21)${serial.trim()}`;
+  const [, host, rest] = text.match(/^https?:\/\/([^/?#]+)(.*)/i) ?? [];
+  if (host) {
+    const [path, serial] = rest.split(/[?#]/)[0].match(ITEM_LINK) ?? [];
+    const plain = serial?.replace(/%([0-9a-f]{2})/gi, (_, hex) => String.fromCharCode(parseInt(hex, 16)));
+    return named(path?.match(/^\/01\/(\d+)/)?.[1], plain) ?? host.toLowerCase() + rest;
+  }
+  const isMark = /^\[\)>\|?06\|/.test(text);
+  const fields = isMark ? text.split('|')
+    : text.startsWith('(') ? text.split(/\||\((?=\d{2,4}\))/).map(one => one.replace(')', '')) : divided(text).elements;
+  const value = identifier => fields.find(one => one.startsWith(identifier))?.slice(identifier.length);
+  if (!isMark) return named(value('01'), value('21')) || text;
+  return named(value('8P'), value('S')) || '[)>|06|' + fields.filter(one => /^(\d{0,2}[PSV]|9N)./.test(one)).sort().join('|');
+}
+
+/** The code, or else that name. */
+export function labelIn(seen) {
+  const code = codeIn(seen);
+  return (code.length === LENGTH && isWellFormed(code)) || /^[\d\s]+$/.test(seen) && code.length === 18 ? code : serialIn(seen);
 }

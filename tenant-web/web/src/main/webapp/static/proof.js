@@ -17,14 +17,30 @@
     return answer.json();
   };
 
-  async function once({verify, held}) {
+  // an adopted serial stands for the code of the item that it is bound to; the verifier then checks the entry and the state used here
+  async function bound({sha, included, unhex, unb64}, {proof: {serial, state, entries} = {}, code}, label) {
+    if (serial?.name !== `(01)${label.gtin}(21)${label.code}`) return label;
+    const utf8 = words => new TextEncoder().encode(words), {item, value: batch} = state, raw = unb64(serial.path);
+    const {t, body} = JSON.parse(entries.find(entry => entry.index === serial.entry).leaf);
+    const path = Array.from({length: raw.length / 32}, (_, at) => raw.slice(at * 32, at * 32 + 32));
+    const leaf = await sha([0], utf8('jitrace/v1/serial\n'), unhex(serial.salt), utf8(`${item.ref}/${item.index} ${serial.name}`));
+    const fits = t === 'lot' && body.product === batch.product && await included(leaf, item.index, batch.count, path, unhex(body.lotCommit));
+    return fits ? {...label, code} : label;
+  }
+
+  async function once(verifier) {
+    const {verify, held} = verifier;
     const region = new URLSearchParams(location.search).get('region');
     const {genesis} = await json('/chain/genesis');
     const answer = await json(location.pathname + '?format=json&lang=' + document.documentElement.lang
       + (region ? '&region=' + encodeURIComponent(region) : ''));
-    const succession = await json('/chain/succession');
+    // a serial that leads to no item has no proof, which is not a wrong one
+    if (answer.possibleRecalls || (answer.state === 'UNKNOWN' && !answer.proof)) {
+      return {answer, found: {steps: [{id: 'code', result: 'none'}], facts: {}, proved: {}}, fits: false};
+    }
+    const succession = await json('/chain/succession'), label = await bound(verifier, answer, held(location.pathname));
     const found = await verify(answer, {
-      ...held(location.pathname), genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
+      ...label, genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
       now: Date.now(), fallback: () => load('/static/noble-ed25519.js', dataset.noble),
     });
     return {answer, found, fits: found.steps.every(step => step.result === 'ok')};

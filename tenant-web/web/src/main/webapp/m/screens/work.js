@@ -84,7 +84,9 @@ function askForHiddenCode(screen, scan) {
 
 async function handToBuyer(screen, scan, inner) {
   const code = await codeOf(scan.code);
-  const receipt = await ask('receipt-codes', { code, inner }, { credentials: 'same-origin' }).catch(expecting('HIDDEN_CODE_NEEDED'));
+  const receipt = await ask('receipt-codes', { code: scan.code, inner }, { credentials: 'same-origin' }).catch(
+    expecting('HIDDEN_CODE_NEEDED'),
+  );
   if (!receipt) return askForHiddenCode(screen, scan);
   const { url, expires } = receipt;
   screen.show(

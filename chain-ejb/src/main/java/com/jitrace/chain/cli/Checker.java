@@ -194,7 +194,11 @@ public final class Checker {
 
     private void print(Signers signers, Label label, AnswerCheck.Proved proved) {
         signers.newest().ifPresent(checkpoint -> out.println(checkpoint.summary()));
-        out.println("proved: " + label.code().replaceAll("\\W", "?") + " is " + proved.status());
+        String name = child(child(proved.answer(), "proof"), "serial")
+                .optionalText("name")
+                .map(serial -> serial.replaceAll("[^!-~]", "?"))
+                .orElse(label.code().replaceAll("\\W", "?"));
+        out.println("proved: " + name + " is " + proved.status());
         proved.asOf()
                 .ifPresent(block ->
                         out.println("as of block " + block.height() + ", " + Instant.ofEpochMilli(block.time())));

@@ -13,6 +13,7 @@ import com.jitrace.chain.merkle.ItemTree;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.chain.merkle.StateTree;
 import com.jitrace.chain.merkle.Tag;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,8 +62,42 @@ public final class AnswerCheck {
 
     public static Proved check(Signers signers, CanonicalJson answer, Label label) {
         AnswerCheck check = new AnswerCheck(signers, answer);
-        String status = check.status(label);
+        String status = check.status(check.withBoundCode(label));
         return new Proved(status, check.blocks.stream().min(Comparator.comparingLong(BlockHeader::time)), answer);
+    }
+
+    /** An adopted serial stands for the code of the item to which the product's brand has bound it. */
+    private Label withBoundCode(Label label) {
+        require(answer.get("possibleRecalls").isEmpty(), "serial: it can be guessed, so it proves nothing");
+        if (proof.get("serial").isEmpty()) {
+            return label;
+        }
+        CanonicalJson serial = child(proof, "serial");
+        CanonicalJson batch = child(child(proof, "state"), "value");
+        CanonicalJson item = child(child(proof, "state"), "item");
+        CanonicalJson anchor = signers.included(children(proof, "entries").stream()
+                .filter(entry -> entry.whole("index") == serial.whole("entry"))
+                .findFirst()
+                .orElseThrow(() -> new NotProved("serial: its entry is missing")));
+        ByteArrayOutputStream leaf = new ByteArrayOutputStream();
+        leaf.writeBytes("jitrace/v1/serial\n".getBytes(UTF_8));
+        leaf.writeBytes(JsonParts.salt(serial.text("salt")));
+        leaf.writeBytes((item.text("ref") + "/" + item.whole("index") + " " + serial.text("name")).getBytes(UTF_8));
+        CanonicalJson body = child(anchor, "body");
+        require(
+                !Set.of("MISTYPED", "UNKNOWN").contains(answer.text("state"))
+                        && anchor.text("t").equals("lot")
+                        && body.text("product").equals(batch.text("product"))
+                        && LogTree.includes(
+                                Hash.hex(body.text("lotCommit")),
+                                batch.whole("count"),
+                                item.whole("index"),
+                                LogTree.leafHash(leaf.toByteArray()),
+                                path(serial, "path")),
+                "serial: it is not bound to this item");
+        boolean isAsked = List.of(label.printed(), "(01)" + label.gtin() + "(21)" + label.printed())
+                .contains(serial.text("name"));
+        return isAsked ? new Label(label.gtin(), answer.text("code")) : label;
     }
 
     private String status(Label label) {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.chain.merkle.Tag;
+import java.net.URLDecoder;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,8 +16,9 @@ import java.util.regex.Pattern;
  * What is printed on an item (docs/spec/codes.md).
  *
  * @param gtin 14 digits, or "" for a code alone
+ * @param printed the code before it was normalised, which may be an adopted serial
  */
-public record Label(String gtin, String code) {
+public record Label(String gtin, String code, String printed) {
     private static final String SYMBOLS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private static final int CODE_SYMBOLS = 20;
     private static final int REF_SYMBOLS = 5;
@@ -25,6 +27,10 @@ public record Label(String gtin, String code) {
     private static final Pattern PATH =
             Pattern.compile("/(?:01/(\\d{8,14})(?:/22/[^/]+)?(?:/10/[^/]+)?/21|c)/([^/]+)/?");
 
+    public Label(String gtin, String code) {
+        this(gtin, code, code);
+    }
+
     public static Label typed(String gtin, String code) {
         return new Label(
                 gtin,
@@ -32,7 +38,8 @@ public record Label(String gtin, String code) {
                         .replaceAll("[- ]|%20", "")
                         .toUpperCase(Locale.ROOT)
                         .replaceAll("[IL]", "1")
-                        .replace('O', '0'));
+                        .replace('O', '0'),
+                code);
     }
 
     /** Empty if this is not the raw path of an item's page. */
@@ -42,7 +49,9 @@ public record Label(String gtin, String code) {
             return Optional.empty();
         }
         String gtin = found.group(1);
-        return Optional.of(typed(gtin == null ? "" : "0".repeat(GTIN_DIGITS - gtin.length()) + gtin, found.group(2)));
+        return Optional.of(typed(
+                gtin == null ? "" : "0".repeat(GTIN_DIGITS - gtin.length()) + gtin,
+                URLDecoder.decode(found.group(2).replace("+", "%2B"), UTF_8)));
     }
 
     boolean isWellFormed() {

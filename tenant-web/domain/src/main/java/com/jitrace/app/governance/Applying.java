@@ -1,6 +1,5 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -74,10 +73,9 @@ public class Applying {
             Clock clock,
             RandomGenerator chance,
             Team team,
-            
             CurrentUser user) {
         this.user = user;
-        
+
         this.team = team;
         this.databases = databases;
         this.organisations = organisations;
@@ -108,7 +106,11 @@ public class Applying {
     @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
     public Outcome applyAsPartner(BrandRequest wish, Optional<Recipient> to) {
         SignedIn admin = team.leader();
-String login = team.members().stream().filter(one -> one.id().equals(admin.accountId())).findFirst().orElseThrow().login();
+        String login = team.members().stream()
+                .filter(one -> one.id().equals(admin.accountId()))
+                .findFirst()
+                .orElseThrow()
+                .login();
         return canBecomeBrand(admin.organisation())
                 ? apply(
                         new BrandRequest(

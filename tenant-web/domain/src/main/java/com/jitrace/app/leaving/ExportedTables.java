@@ -3,6 +3,8 @@ package com.jitrace.app.leaving;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.goods.mark.GoodsMarks;
@@ -47,6 +49,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     HiddenCodeRanges.EXPORTED_TABLES,
                     Alerts.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
+                    AdoptedSerials.EXPORTED_TABLES,
+                    HandlingOpenEvents.EXPORTED_TABLES,
                     Arrivals.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)

@@ -71,8 +71,9 @@ class SiteRecords {
 
     private static JsonObjectBuilder answer(Verdict verdict, Optional<Proof> proof) {
         JsonObjectBuilder answer = JsonFactory.object();
-        VerdictJson.of(verdict, proof, Language.ENGLISH).forEach(answer::add);
-        List.of("code", "headline", "reference", "reasons", "checks", "findings", "inside")
+        VerdictJson.of(verdict, proof.map(Proof::withoutSerial), Language.ENGLISH)
+                .forEach(answer::add);
+        List.of("code", "serial", "headline", "reference", "reasons", "checks", "findings", "inside")
                 .forEach(answer::remove);
         return answer.add("state", provableState(verdict).name());
     }

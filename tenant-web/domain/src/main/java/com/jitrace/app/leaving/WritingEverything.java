@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.WritingCodeExport;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
@@ -16,6 +17,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The job that writes an organisation's export (docs/spec/documents.md); nothing of it is held in memory. */
 @ApplicationScoped
@@ -67,7 +69,11 @@ class WritingEverything implements JobHandler {
                 tables.write(table);
                 zip.stepDone();
             }
+            Set<String> adopted = databases.read(own, AdoptedSerials::batches);
             for (String ref : batches) {
+                if (adopted.contains(ref)) {
+                    codes.writeSerials(run, ref, zip.file("serials/" + ref + ".txt"), zip::alive);
+                }
                 codes.writeBatch(run, ref, zip.file("codes/" + ref + ".csv"), item -> zip.alive());
                 codes.writeSalts(run, ref, zip.file("codes/" + ref + ".salts"), item -> zip.alive());
                 zip.stepDone();

@@ -6,6 +6,7 @@ import com.jitrace.app.channel.casefacts.CaseFacts;
 import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
@@ -41,7 +42,11 @@ public class ReadingCodeChecks {
      * @param named the code, its link, or the item's name like 7F3KQ/12
      */
     public Optional<CodeChecks> find(String named) {
-        return unitOfWork.inOwnDatabase(session -> item(session, named)
+        String plain = codeLookup
+                .read(unitOfWork.user().organisation(), named)
+                .map(Code::value)
+                .orElse(named);
+        return unitOfWork.inOwnDatabase(session -> item(session, plain)
                 .map(item -> new CodeChecks(
                         item,
                         new Histories(session).of(item.ref(), item.first(), unitOfWork.now()),

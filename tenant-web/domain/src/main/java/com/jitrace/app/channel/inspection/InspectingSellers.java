@@ -17,7 +17,6 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -62,7 +61,8 @@ public class InspectingSellers {
 
     /** @param place a region or country, or "" */
     public ShelfItem lookUp(String scanned, String place) {
-        return LabelText.code(scanned)
+        return codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> unitOfWork
                         .inOwnDatabase(session ->
                                 codeLookup.locate(session, unitOfWork.user().organisation(), code))

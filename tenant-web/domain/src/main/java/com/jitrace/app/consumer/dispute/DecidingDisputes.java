@@ -6,7 +6,7 @@ import com.jitrace.app.consumer.ownership.OwnableItems;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRelay;
-import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.session.Caller;
@@ -37,9 +37,12 @@ public class DecidingDisputes {
     private final OwnableItems items;
     private final OwnerRelay relay;
     private final ChainRules rules;
+    private final CodeLookup codeLookup;
 
     @Inject
-    DecidingDisputes(UnitOfWork unitOfWork, OwnableItems items, OwnerRelay relay, ChainRules rules) {
+    DecidingDisputes(
+            UnitOfWork unitOfWork, OwnableItems items, OwnerRelay relay, ChainRules rules, CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.relay = relay;
@@ -79,7 +82,8 @@ public class DecidingDisputes {
 
     /** Opens a case without a buyer, for example when a shop still has an item that is registered. */
     public OwnerAnswer<OwnableItem> open(String scanned) {
-        Optional<OwnableItem> found = LabelText.code(scanned)
+        Optional<OwnableItem> found = codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(code -> items.find(code.value()))
                 .filter(item -> item.issued().brand().equals(unitOfWork.user().organisation()));
         if (found.isEmpty()) {

@@ -2,7 +2,6 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
@@ -54,7 +53,8 @@ public class IssuingReceiptCodes {
      * @param hiddenCode needed only for an item that a partner took back without having sold it; otherwise ""
      */
     public OwnerAnswer<ReceiptCode> issue(String scanned, String hiddenCode) {
-        return LabelText.code(scanned)
+        return codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(items::findUpToDate)
                 .filter(this::isJustSoldHere)
                 .map(item -> issueFor(item, hiddenCode))

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.consumer.resolver.Linking;
+import com.jitrace.app.consumer.verification.PublicSerials;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
@@ -24,9 +25,16 @@ class ReportReaders {
     private final CodeLookup codeLookup;
     private final Linking linking;
     private final Catalogue catalogue;
+    private final PublicSerials serials;
 
     @Inject
-    ReportReaders(Organisations organisations, CodeLookup codeLookup, Linking linking, Catalogue catalogue) {
+    ReportReaders(
+            Organisations organisations,
+            CodeLookup codeLookup,
+            Linking linking,
+            Catalogue catalogue,
+            PublicSerials serials) {
+        this.serials = serials;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
         this.linking = linking;
@@ -37,6 +45,7 @@ class ReportReaders {
     Optional<Brand> brand(ProblemReport.Subject subject) {
         return Code.read(subject.serial())
                 .flatMap(codeLookup::locate)
+                .or(() -> serials.code(subject.gtin(), subject.serial()).flatMap(codeLookup::locate))
                 .map(item -> new Brand(item.brand(), item.productId(), Optional.of(item)))
                 .or(() -> Stream.of(subject.gtin(), subject.serial())
                         .flatMap(text -> Gtin.read(text).flatMap(this::ofGtin).stream())

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItems;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
@@ -39,6 +39,7 @@ public class WritingServiceBooks {
     private final Organisations organisations;
     private final Events events;
     private final Partnerships partnerships;
+    private final CodeLookup codeLookup;
 
     @Inject
     WritingServiceBooks(
@@ -46,8 +47,10 @@ public class WritingServiceBooks {
             OwnableItems items,
             Organisations organisations,
             Events events,
-            Partnerships partnerships) {
+            Partnerships partnerships,
+            CodeLookup codeLookup) {
         this.partnerships = partnerships;
+        this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.organisations = organisations;
@@ -56,7 +59,8 @@ public class WritingServiceBooks {
 
     /** Empty for an unknown code and for a missing right alike. */
     public Optional<OpenBook> open(String scanned) {
-        return LabelText.code(scanned)
+        return codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(code -> items.find(code.value()))
                 .flatMap(item -> partnerships
                         .lasting(unitOfWork.user().organisation(), item.issued().brand())

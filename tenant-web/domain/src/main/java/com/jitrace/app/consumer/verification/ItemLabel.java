@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDays;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,15 @@ import java.util.Optional;
  *
  * @param asReleased the product's data at the item's release, if the brand has replaced some of them since
  * @param today at the item's last place
+ * @param possibleRecalls where the item is not looked up: those that the consumer must compare with it
  */
-public record ItemLabel(LotDays days, Optional<ProductData> asReleased, LocalDate today) {
+public record ItemLabel(
+        LotDays days, Optional<ProductData> asReleased, LocalDate today, List<Verdict.Recall> possibleRecalls) {
     public static final ItemLabel NONE = new ItemLabel(LotDays.NONE, Optional.empty(), LocalDate.EPOCH);
+
+    public ItemLabel(LotDays days, Optional<ProductData> asReleased, LocalDate today) {
+        this(days, asReleased, today, List.of());
+    }
 
     public boolean isExpired() {
         return days.isExpiredOn(today);

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.gateway.StateProof;
@@ -12,7 +13,15 @@ import java.util.Optional;
  * @param state the item's latest state, or the absence of a batch with the code's reference
  * @param item the proof of an issued item
  */
-public record Proof(StateProof state, Optional<OfItem> item) {
+public record Proof(StateProof state, Optional<OfItem> item, Optional<AdoptedSerials.SerialOpening> serial) {
+    public Proof(StateProof state, Optional<OfItem> item) {
+        this(state, item, Optional.empty());
+    }
+
+    public Proof withoutSerial() {
+        return new Proof(state, item);
+    }
+
     /**
      * The proof of an issued item.
      *

@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.CodeLookup;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /**
@@ -12,4 +14,8 @@ import java.util.SortedSet;
  * @param said contents of commitments, and the product data
  */
 public record ProofData(
-        CodeLookup.CodeOpening opening, SortedSet<Long> leaves, SortedSet<String> units, Proof.Said said) {}
+        CodeLookup.CodeOpening opening,
+        SortedSet<Long> leaves,
+        SortedSet<String> units,
+        Proof.Said said,
+        Optional<AdoptedSerials.SerialOpening> serial) {}

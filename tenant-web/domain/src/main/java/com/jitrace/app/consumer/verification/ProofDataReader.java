@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -9,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -20,9 +22,11 @@ import org.hibernate.Session;
 class ProofDataReader {
     private final CodeLookup codeLookup;
     private final KnownRecalls recalls;
+    private final AdoptedSerials serials;
 
     @Inject
-    ProofDataReader(CodeLookup codeLookup, KnownRecalls recalls) {
+    ProofDataReader(CodeLookup codeLookup, KnownRecalls recalls, AdoptedSerials serials) {
+        this.serials = serials;
         this.codeLookup = codeLookup;
         this.recalls = recalls;
     }
@@ -39,7 +43,10 @@ class ProofDataReader {
         journey.forEach(step -> leaves.add(step.event().leafIndex()));
         leaves.addAll(new Units(session).leaves(units));
         addRecalls(session, item, gathered.cursor(), leaves);
-        return new ProofData(codeLookup.open(session, item), leaves, units, said(gathered));
+        Optional<AdoptedSerials.SerialOpening> serial =
+                codeLookup.serial(session, item).flatMap(printed -> serials.open(session, item));
+        serial.ifPresent(opening -> leaves.add(opening.leaf()));
+        return new ProofData(codeLookup.open(session, item), leaves, units, said(gathered), serial);
     }
 
     /** Adds recalls of this item and their lifting. */

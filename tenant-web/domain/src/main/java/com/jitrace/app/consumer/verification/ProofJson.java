@@ -18,6 +18,14 @@ final class ProofJson {
 
     static JsonObjectBuilder of(Proof proof) {
         JsonObjectBuilder json = JsonFactory.object().add("state", state(proof.state()));
+        proof.serial()
+                .ifPresent(serial -> json.add(
+                        "serial",
+                        JsonFactory.object()
+                                .add("name", serial.name())
+                                .add("salt", serial.salt())
+                                .add("path", joined(serial.path()))
+                                .add("entry", serial.leaf())));
         proof.item().ifPresent(item -> {
             JsonArrayBuilder more = JsonFactory.array();
             item.more().forEach(state -> more.add(state(state)));

@@ -52,7 +52,7 @@ public class Proving {
         if (verdict.item().isPresent() && answer.ground().isPresent()) {
             return Optional.of(prove(verdict.item().get(), answer.ground().get()));
         }
-        return verdict.state() == State.UNKNOWN
+        return verdict.state() == State.UNKNOWN && !verdict.isGuessable()
                 ? Code.read(verdict.code()).map(code -> new Proof(chain.state("batch." + code.ref()), Optional.empty()))
                 : Optional.empty();
     }
@@ -66,7 +66,10 @@ public class Proving {
         StateProof state = chain.state("item/" + itemId);
         List<StateProof> more =
                 keys(state, ground.units()).stream().map(chain::state).toList();
-        return new Proof(state, Optional.of(new Proof.OfItem(itemId, ground.opening(), more, entries, ground.said())));
+        return new Proof(
+                state,
+                Optional.of(new Proof.OfItem(itemId, ground.opening(), more, entries, ground.said())),
+                ground.serial());
     }
 
     /** The keys of further states on which the verdict depends. */

@@ -27,7 +27,13 @@ record Variant(String key, String colour) {
         String state = verdict.state().name();
         return switch (verdict.state()) {
             case STOLEN -> verdict.isDisputed() ? new Variant("STOLEN.disputed", "amber") : new Variant(state, "red");
-            case RECALLED, UNKNOWN, CANCELLED, NOT_RELEASED -> new Variant(state, "red");
+            case UNKNOWN ->
+                verdict.isGuessable()
+                        ? new Variant(
+                                "UNKNOWN.guessable",
+                                verdict.label().possibleRecalls().isEmpty() ? "grey" : "amber")
+                        : new Variant(state, "red");
+            case RECALLED, CANCELLED, NOT_RELEASED -> new Variant(state, "red");
             case RETIRED, MISTYPED, UNAVAILABLE -> new Variant(state, "grey");
             case MATCH, YOURS -> new Variant(state, "green");
             case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));

@@ -248,6 +248,16 @@ public record Verdict(
         }
     }
 
+    /** The item's adopted serial, or "". */
+    public String serial() {
+        return argumentOf(PublicSerials.ADOPTED);
+    }
+
+    /** Whether it is about a product only, because its serials can be guessed. */
+    public boolean isGuessable() {
+        return isSaid(PublicSerials.GUESSABLE);
+    }
+
     /** The events of the journey. */
     public List<ItemEvent> events() {
         return journey.stream().map(Step::event).toList();

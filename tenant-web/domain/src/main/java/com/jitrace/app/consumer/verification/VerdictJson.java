@@ -74,14 +74,16 @@ public final class VerdictJson {
                                 .add("city", sale.city())
                                 .add("region", sale.region())
                                 .add("country", sale.country())));
-        verdict.recall()
-                .ifPresent(recall -> json.add(
-                        "recall",
-                        JsonFactory.object()
-                                .add("scope", recall.scope())
-                                .add("subject", recall.subject())
-                                .add("reason", recall.reason())
-                                .add("remedy", recall.remedy())));
+        verdict.recall().ifPresent(recall -> json.add("recall", recall(recall)));
+        if (verdict.isGuessable()) {
+            json.add(
+                    "possibleRecalls",
+                    JsonFactory.array(verdict.label().possibleRecalls().stream()
+                            .map(VerdictJson::recall)
+                            .toList()));
+        } else if (!verdict.serial().isEmpty()) {
+            json.add("serial", verdict.serial());
+        }
         verdict.owner().ifPresent(owner -> json.add("owner", owner(owner)));
         proof.ifPresent(p -> json.add("proof", ProofJson.of(p)));
         return json.build();
@@ -97,6 +99,15 @@ public final class VerdictJson {
                         .add("code", finding.code())
                         .add("detail", finding.in(Texts.in(language)))));
         return all;
+    }
+
+    private static JsonObject recall(Verdict.Recall recall) {
+        return JsonFactory.object()
+                .add("scope", recall.scope())
+                .add("subject", recall.subject())
+                .add("reason", recall.reason())
+                .add("remedy", recall.remedy())
+                .build();
     }
 
     private static JsonObjectBuilder lot(Verdict verdict) {

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -67,11 +68,13 @@ class VerdictReader {
         ItemFactsReader.Gathered gathered = factsReader.gather(session, item, brandParty, progress, asked.now());
         return new Known(
                 item,
+                codeLookup.serial(session, item),
                 gathered.facts(),
                 asked.toProve() ? Optional.of(proofReader.of(session, item, gathered)) : Optional.empty());
     }
 
-    private record Known(IssuedItem item, ItemFacts facts, Optional<ProofData> ground) {}
+    private record Known(
+            IssuedItem item, Optional<PrintedSerial> serial, ItemFacts facts, Optional<ProofData> ground) {}
 
     private static Verdict verdict(Known known, Optional<Organisation> brand, Optional<String> region) {
         ItemFacts facts = known.facts();
@@ -83,7 +86,13 @@ class VerdictReader {
                 brand.map(Organisation::name).orElse(""),
                 brand.map(Organisation::domain).orElse(""),
                 facts.sheet(),
-                judgement.reasons(),
+                judgement.reasons().stream()
+                        .map(reason -> known.serial()
+                                .filter(serial -> reason.question() == Verdict.Question.ISSUED)
+                                .map(serial -> new Verdict.Reason(
+                                        reason.question(), reason.answer(), PublicSerials.ADOPTED, serial.text()))
+                                .orElse(reason))
+                        .toList(),
                 facts.journey(),
                 facts.inside(),
                 facts.sale(),

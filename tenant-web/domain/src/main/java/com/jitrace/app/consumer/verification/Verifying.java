@@ -27,9 +27,17 @@ public class Verifying {
     private final VerdictReader verdicts;
     private final AskingPacks packs;
     private final CheckingTaps taps;
+    private final PublicSerials serials;
 
     @Inject
-    Verifying(CountingChecks counting, Clock clock, VerdictReader verdicts, AskingPacks packs, CheckingTaps taps) {
+    Verifying(
+            CountingChecks counting,
+            Clock clock,
+            VerdictReader verdicts,
+            AskingPacks packs,
+            CheckingTaps taps,
+            PublicSerials serials) {
+        this.serials = serials;
         this.taps = taps;
         this.packs = packs;
         this.counting = counting;
@@ -107,12 +115,17 @@ public class Verifying {
         long now = clock.millis();
         try {
             Optional<Code> code = Code.read(typed);
-            if (code.isEmpty()) {
-                return nothing(State.MISTYPED, typed, now);
-            }
-            return verdicts.read(code.get(), new VerdictReader.Asked(gtin, region, now, toProve))
+            VerdictReader.Asked asked = new VerdictReader.Asked(gtin, region, now, toProve);
+            return code.flatMap(issued -> verdicts.read(issued, asked))
+                    .or(() -> gtin.flatMap(digits -> serials.code(digits, typed))
+                            .flatMap(adopted -> verdicts.read(adopted, asked)))
                     .map(packs::withReasons)
-                    .orElseGet(() -> nothing(State.UNKNOWN, code.get().value(), now));
+                    .or(() -> gtin.flatMap(digits -> serials.withoutItem(
+                                    digits, nothing(State.UNKNOWN, typed, now).verdict()))
+                            .map(verdict -> new ProvableVerdict(verdict, Optional.empty(), Optional.empty())))
+                    .orElseGet(() -> code.isEmpty()
+                            ? nothing(State.MISTYPED, typed, now)
+                            : nothing(State.UNKNOWN, code.get().value(), now));
         } catch (RuntimeException e) {
             logFailure(e);
             return nothing(State.UNAVAILABLE, typed, now);

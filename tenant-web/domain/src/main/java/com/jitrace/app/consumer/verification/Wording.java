@@ -88,7 +88,15 @@ public record Wording(Verdict verdict, Texts text) {
                 .flatMap(Owner::recovery)
                 .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
         registrationNote().ifPresent(notes::add);
-        if (LabelText.suggestsOtherKeyboard(verdict.code())) {
+        for (Verdict.Recall possible : verdict.label().possibleRecalls()) {
+            Object[] words = recall(possible.in(text));
+            notes.add(text.say(
+                    possible.scope().equals("lot") ? "note.recalled-lot" : "note.recalled-some",
+                    possible.subject(),
+                    words[1],
+                    words[2]));
+        }
+        if (!verdict.isGuessable() && LabelText.suggestsOtherKeyboard(verdict.code())) {
             notes.add(text.say("receiving.keyboard"));
         }
         verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
@@ -284,7 +292,11 @@ public record Wording(Verdict verdict, Texts text) {
     /** A question's answer as a sentence. */
     public String why(Verdict.Reason reason) {
         return switch (reason.question()) {
-            case ISSUED -> text.say("why.issued", verdict.brand());
+            case ISSUED ->
+                text.say(
+                        reason.detail().startsWith("serial.") ? "why." + reason.detail() : "why.issued",
+                        verdict.brand(),
+                        reason.argument());
             case STATUS ->
                 text.say(
                         "why." + reason.detail(),

@@ -19,6 +19,8 @@ public record DocumentOutcome(State state, int count, List<Long> submissions, St
         /** On its way to the chain. */
         PENDING,
         RECORDED,
+        /** Some EPCIS events are stored and have not moved their goods yet. */
+        WAITING,
         /** An order, which goes on in the list of shop orders. */
         ACCEPTED,
         /** It names no goods with codes. */

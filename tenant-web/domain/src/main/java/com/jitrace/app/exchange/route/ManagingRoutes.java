@@ -10,7 +10,9 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -21,6 +23,8 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ManagingRoutes {
     public static final int RECEIPTS_LISTED_MAX = 50;
+
+    private static final Duration FAILURE_IS_TASK_FOR = Duration.ofDays(30);
 
     private final UnitOfWork unitOfWork;
     private final Team team;
@@ -72,6 +76,16 @@ public class ManagingRoutes {
         };
     }
 
+    /** The failed documents that nobody has dealt with, by route. */
+    public Map<String, Long> countFailed() {
+        return asAdministrator(
+                session -> new ReceiptRows(session).countFailed(unitOfWork.now() - FAILURE_IS_TASK_FOR.toMillis()));
+    }
+
+    public boolean dismissFailed(String id) {
+        return change(id, (session, route) -> new ReceiptRows(session).dismissFailed(id));
+    }
+
     /** Also ends a pause. */
     public boolean runNow(String id) {
         return change(id, (session, route) -> {
@@ -84,7 +98,7 @@ public class ManagingRoutes {
         return change(id, (session, route) -> new RouteRows(session).pause(id, true));
     }
 
-    /** Lets the next run try a delivery or an order again; false unless the receipt {@linkplain RouteReceipt#canBeRetried can be retried}. */
+    /** Lets the next run try a document again; false unless the receipt {@linkplain RouteReceipt#canBeRetried can be retried}. */
     public boolean retry(String receiptId) {
         return asAdministrator(session -> {
             Optional<RouteReceipt> receipt =

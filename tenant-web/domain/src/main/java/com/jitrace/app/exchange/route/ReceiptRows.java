@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -59,5 +60,18 @@ record ReceiptRows(Session session) {
                         row.getString("capture"),
                         RouteJson.list(row.getString("faults"), RouteFault[].class)),
                 row.getLong("changed_at"));
+    }
+
+    /** By route. Refused EPCIS events are tasks of their own. */
+    Map<String, Long> countFailed(long since) {
+        return Sql.of(
+                        "SELECT route_id, COUNT(*) FROM route_receipt WHERE route_id IN (SELECT id FROM route) AND state = 'FAILED' AND capture = '' AND NOT dismissed AND changed_at > ? GROUP BY route_id",
+                        since)
+                .sums(session);
+    }
+
+    void dismissFailed(String route) {
+        Sql.of("UPDATE route_receipt SET dismissed = TRUE WHERE route_id = ? AND state = 'FAILED'", route)
+                .execute(session);
     }
 }

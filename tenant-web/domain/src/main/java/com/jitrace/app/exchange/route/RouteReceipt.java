@@ -6,9 +6,10 @@ import java.time.Duration;
 public record RouteReceipt(String routeId, RouteDocument document, DocumentOutcome outcome, long changedAt) {
     public static final Duration KEPT = Duration.ofDays(400);
 
-    /** A file is tried again by sending it again. */
+    /** A file that could not be read has to be sent again. */
     public boolean canBeRetried() {
-        return outcome.isUndone() && !document.content().isEmpty();
+        return outcome.isUndone()
+                && !(document.content().isEmpty() && outcome.capture().isEmpty());
     }
 
     /** Whether the same document, coming again, gets this receipt instead of a new try. */

@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Gives each document of the current user's organisation one receipt, and publishes those that need a person. */
@@ -48,6 +49,15 @@ public class RouteReceipts {
     public List<RouteReceipt> inState(Route route, DocumentOutcome.State state) {
         return unitOfWork.inOwnDatabase(session ->
                 new ReceiptRows(session).list(Sql.of("route_id = ? AND state = ?", route.id(), state.name()), 0));
+    }
+
+    /** Some that are open, and some of EPCIS documents that may have gone on since. */
+    public List<RouteReceipt> unsettled(Route route) {
+        return unitOfWork.inOwnDatabase(session -> Stream.of(
+                        "state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
+                .flatMap(condition ->
+                        new ReceiptRows(session).list(Sql.of("route_id = ? AND " + condition, route.id()), 0).stream())
+                .toList());
     }
 
     public RouteReceipt issue(Route route, RouteDocument document, DocumentOutcome outcome) {

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.text.Spelling;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A GS1 Global Trade Item Number with its check digit right, kept as 14 digits (GS1 General Specifications, section 7.9). */
@@ -29,6 +30,16 @@ public record Gtin(String value) {
                 .filter(Gtin::checkDigitFits)
                 .findFirst()
                 .map(Gtin::new);
+    }
+
+    /** Adds the check digit to these 13 digits. */
+    public static Gtin withCheck(String digits) {
+        return IntStream.range(0, 10)
+                .mapToObj(check -> digits + check)
+                .filter(Gtin::checkDigitFits)
+                .map(Gtin::new)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The GTIN-12 of a UPC-E, whose seventh digit says where zeros were left out (section 5.2.2.4). */

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
 import com.jitrace.chain.merkle.Hash;
@@ -8,11 +10,13 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,9 +42,11 @@ public class CodeLookup {
     private final BatchOwners batchOwners;
 
     private final CommitmentTreeCache trees;
+    private final SerialIndex serials;
 
     @Inject
-    CodeLookup(KnownBatches batches, BatchOwners batchOwners, CommitmentTreeCache trees) {
+    CodeLookup(KnownBatches batches, BatchOwners batchOwners, CommitmentTreeCache trees, SerialIndex serials) {
+        this.serials = serials;
         this.batches = batches;
         this.batchOwners = batchOwners;
 
@@ -50,6 +56,44 @@ public class CodeLookup {
     /** The item of a code; empty when no brand of this platform issued it. */
     public Optional<IssuedItem> locate(Code code) {
         return Optional.ofNullable(locate(List.of(code)).get(code));
+    }
+
+    /**
+     * The codes that an organisation's scanned or typed texts stand for: an issued code, else that of an adopted serial which it may know, else any
+     * well-formed code. Other texts are left out. Call it outside transactions.
+     */
+    public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
+        Map<String, LabelText> labels = new HashMap<>();
+        texts.forEach(text -> labels.computeIfAbsent(text, LabelText::of));
+        Map<String, Code> codes = new HashMap<>();
+        labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
+        Set<Code> issued = locate(codes.values()).keySet();
+        Map<String, PrintedSerial> printed = new HashMap<>();
+        labels.forEach((text, label) -> {
+            if (!issued.contains(codes.get(text)) && label.sscc().isEmpty()) {
+                LabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
+            }
+        });
+        Map<PrintedSerial, SerialIndex.AdoptedItem> found = serials.find(self, Set.copyOf(printed.values()));
+        Map<String, Optional<KnownBatches.Batch>> byRef = new HashMap<>();
+        printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
+                .flatMap(item -> RevealingCodes.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
+                .ifPresent(code -> codes.put(text, code)));
+        return codes;
+    }
+
+    public Optional<Code> read(OrganisationId self, String text) {
+        return Optional.ofNullable(read(self, List.of(text)).get(text));
+    }
+
+    /** The code of a serial that anybody may look up, because it cannot be guessed. */
+    public Optional<Code> readRandom(OrganisationId brand, PrintedSerial serial) {
+        return serials.findRandom(brand, serial).flatMap(item -> RevealingCodes.ofShownSerial(batch(item.ref()), item));
+    }
+
+    /** The item's adopted serial, if it has one; in a session on its brand's database. */
+    public Optional<PrintedSerial> serial(Session session, IssuedItem item) {
+        return batches.of(session, item.brand(), item.ref()).flatMap(batch -> batch.serial(session, item.index()));
     }
 
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */

@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
  * The RFC 6962 tree over a batch's commitments. Only the roots of 64 leaves each (level 6) are stored; the leaves below are derived again for a
  * proof. In memory, the levels above are kept too, so that a path needs no hashing there: about 10 MB for 10⁷ codes.
  */
-final class CommitmentTree {
+public final class CommitmentTree {
     static final int CHUNK = 64;
 
     private final int count;
@@ -56,7 +56,7 @@ final class CommitmentTree {
     }
 
     /** The tree over the roots of chunks that were computed elsewhere, in their order. */
-    static CommitmentTree of(int count, List<Hash> chunks) {
+    public static CommitmentTree of(int count, List<Hash> chunks) {
         byte[] stored = new byte[chunks.size() * Hash.BYTES];
         for (int i = 0; i < chunks.size(); i++) {
             chunks.get(i).copyTo(stored, i * Hash.BYTES);
@@ -70,30 +70,30 @@ final class CommitmentTree {
     }
 
     /** The root of one chunk. */
-    static Hash chunk(int chunk, int count, IntFunction<byte[]> commitments) {
+    public static Hash chunk(int chunk, int count, IntFunction<byte[]> commitments) {
         int first = chunk * CHUNK;
         return LogTree.rootOfHashes(leaves(first, Math.min(first + CHUNK, count), commitments));
     }
 
-    static CommitmentTree read(int count, byte[] stored) {
+    public static CommitmentTree read(int count, byte[] stored) {
         return new CommitmentTree(count, stored.clone());
     }
 
-    byte[] stored() {
+    public byte[] stored() {
         return levels.get(0).clone();
     }
 
     /** Its size in memory. */
-    int bytes() {
+    public int bytes() {
         return levels.stream().mapToInt(level -> level.length).sum();
     }
 
-    Hash root() {
+    public Hash root() {
         return Hash.at(levels.get(levels.size() - 1), 0);
     }
 
     /** The inclusion path of item {@code index}, from the leaf's sibling upwards. */
-    List<Hash> path(int index, IntFunction<byte[]> commitments) {
+    public List<Hash> path(int index, IntFunction<byte[]> commitments) {
         int chunk = index / CHUNK;
         int first = chunk * CHUNK;
         List<Hash> path = new ArrayList<>(

@@ -1,10 +1,12 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -13,6 +15,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.hibernate.Session;
 
 /** The job of an order: computes the commitment over all codes of the batch and sends the issue to the chain exactly once. */
@@ -20,8 +24,26 @@ import org.hibernate.Session;
 public class IssuingCodes implements JobHandler {
     public static final String KIND = "codes.order";
 
-    /** The input for the commitment. */
-    private record Task(CodeBatch batch, byte[] key) {}
+    /** The reserved codes of a batch. It gives only their commitment. */
+    public static final class Unissued {
+        private final int count;
+        private final Supplier<BatchCodes> codes;
+
+        private Unissued(CodeBatch batch, byte[] key) {
+            this.count = batch.count();
+            this.codes = () -> new BatchCodes(batch.ref(), batch.gtin(), batch.count(), key);
+        }
+
+        /** For a small batch. */
+        public CommitmentTree tree() {
+            return CommitmentTree.over(count, codes.get()::commitment);
+        }
+
+        /** On several threads; the progress is in codes. */
+        public CommitmentTree tree(LongConsumer progress) throws InterruptedException {
+            return Hashing.tree(codes, count, Hashing.fairShareOfCores(), progress);
+        }
+    }
 
     private final Databases databases;
     private final Keyring keyring;
@@ -42,31 +64,28 @@ public class IssuingCodes implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws InterruptedException {
         String ref = run.parameters().text("batch");
-        Optional<Task> task = databases.of(run.organisation(), session -> task(session, run, ref));
-        if (task.isPresent()) {
-            CodeBatch batch = task.get().batch();
-            byte[] key = task.get().key();
-            CommitmentTree tree = Hashing.tree(
-                    () -> new BatchCodes(ref, batch.gtin(), batch.count(), key),
-                    batch.count(),
-                    Hashing.fairShareOfCores(),
-                    hashed -> run.progress(hashed, batch.count()));
-            databases.of(run.organisation(), session -> send(session, run, ref, tree));
+        Optional<Unissued> codes =
+                databases.of(run.organisation(), session -> unissued(session, run.organisation(), ref));
+        if (codes.isPresent()) {
+            CommitmentTree tree = codes.get().tree(hashed -> run.progress(hashed, codes.get().count));
+            databases.of(run.organisation(), session -> {
+                run.passPointOfNoReturn(session);
+                return send(session, run.who(), ref, tree);
+            });
         }
         return new JobResult.Finished(Optional.empty(), ref);
     }
 
     /** Empty when the issue was sent before a restart of the job. */
-    private Optional<Task> task(Session session, JobRun run, String ref) {
+    public Optional<Unissued> unissued(Session session, OrganisationId brand, String ref) {
         CodeBatch batch = session.find(CodeBatch.class, ref);
         return batch.state() == CodeBatch.State.ORDERED
-                ? Optional.of(
-                        new Task(batch, keyring.unwrapBatchKey(session, run.organisation(), ref, batch.wrappedKey())))
+                ? Optional.of(new Unissued(batch, keyring.unwrapBatchKey(session, brand, ref, batch.wrappedKey())))
                 : Optional.empty();
     }
 
-    private boolean send(Session session, JobRun run, String ref, CommitmentTree tree) {
-        run.passPointOfNoReturn(session);
+    /** Returns the submission. */
+    public long send(Session session, SignedIn who, String ref, CommitmentTree tree) {
         CodeBatch batch = session.find(CodeBatch.class, ref);
         CertifiedLicence licence = session.find(CertifiedLicence.class, batch.licenceId());
         session.persist(new CodeTree(ref, tree));
@@ -77,8 +96,8 @@ public class IssuingCodes implements JobHandler {
                 licence.id(),
                 batch.productId(),
                 tree.root().hex());
-        batch.sent(tree, outbox.add(session, run.organisation(), licence.brand(), "issue", run.who(), List.of(issue)));
-        return true;
+        batch.sent(tree, outbox.add(session, who.organisation(), licence.brand(), "issue", who, List.of(issue)));
+        return batch.outboxId();
     }
 
     /** Frees the quota. */

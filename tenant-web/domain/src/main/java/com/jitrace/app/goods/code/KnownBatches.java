@@ -2,6 +2,10 @@ package com.jitrace.app.goods.code;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -25,20 +29,31 @@ class KnownBatches {
     private static final Duration KEPT_UNUSED = Duration.ofMinutes(10);
 
     /** A batch that is on the chain. */
-    static final class Batch {
+    final class Batch {
+        private final Optional<Adoption> adoption;
         private final IssuedBatch facts;
         private final byte[] key;
 
         /** Deriving the keys costs more than finding an item, so the last user leaves them to the next. */
         private final Queue<BatchCodes> spare = new ArrayBlockingQueue<>(SPARE_CIPHERS_MAX);
 
-        private Batch(OrganisationId brand, CodeBatch row, byte[] key) {
+        private Batch(OrganisationId brand, CodeBatch row, byte[] key, Optional<Adoption> adoption) {
+            this.adoption = adoption;
             this.facts = new IssuedBatch(row.ref(), brand, row.productId(), row.gtin(), row.count());
             this.key = key;
         }
 
         IssuedBatch facts() {
             return facts;
+        }
+
+        boolean isAdopted() {
+            return adoption.isPresent();
+        }
+
+        Optional<PrintedSerial> serial(Session session, int index) {
+            return adoption.map(one ->
+                    one.serial(texts.ofItem(session, facts.brand(), one, index).text()));
         }
 
         BatchCodes newCodes() {
@@ -67,9 +82,11 @@ class KnownBatches {
             .maximumSize(BATCHES_MAX)
             .expireAfterAccess(KEPT_UNUSED)
             .build();
+    private final SerialTexts texts;
 
     @Inject
-    KnownBatches(Databases databases, Keyring keyring) {
+    KnownBatches(Databases databases, Keyring keyring, SerialTexts texts) {
+        this.texts = texts;
         this.databases = databases;
         this.keyring = keyring;
     }
@@ -87,7 +104,12 @@ class KnownBatches {
                 .or(() -> Optional.ofNullable(session.find(CodeBatch.class, ref))
                         .map(row -> {
                             Batch batch = new Batch(
-                                    brand, row, keyring.unwrapBatchKey(session, brand, ref, row.wrappedKey()));
+                                    brand,
+                                    row,
+                                    keyring.unwrapBatchKey(session, brand, ref, row.wrappedKey()),
+                                    new AdoptionRows(session)
+                                            .find(ref)
+                                            .filter(one -> one.state() == Adoption.Stage.SENT));
                             // an order that is not sent may still be rolled back
                             if (row.state() == CodeBatch.State.SENT) {
                                 known.put(whose, batch);

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Divides the text of a label into its elements, by their GS1 application identifiers. Each separator is written "|". */
 final class LabelElements {
@@ -32,6 +34,7 @@ final class LabelElements {
 
     private static final Pattern LOT_AND_EXPIRY =
             Pattern.compile("(.+)17([2-9][0-9](?:0[1-9]|1[0-2])(?:[0-2][0-9]|3[01]))");
+    private static final Pattern NAMING_FIELD = Pattern.compile("(?:[0-9]{0,2}[PSV]|9N).+");
     private static final Pattern DATA_FIELD = Pattern.compile("([0-9]{0,3}[A-Z])(.+)");
 
     /** The data identifiers of ANSI MH10.8.2, which format 06 uses. */
@@ -48,12 +51,28 @@ final class LabelElements {
 
     /** Empty when the text has no elements, or one of them twice, as two labels have. */
     static Map<String, String> of(String text) {
+        return text.startsWith(ENVELOPE) || text.startsWith("(") || text.length() > Code.LENGTH + 1
+                ? ofAnyLength(text)
+                : Map.of();
+    }
+
+    /** Of a message in format 06, the fields that name maker, part number and serial, in one order. Any other text stays as it is. */
+    static String makersMark(String text) {
+        return text.startsWith(ENVELOPE) && text.contains("06|")
+                ? Stream.of(text.split("\\|", -1))
+                        .filter(NAMING_FIELD.asMatchPredicate())
+                        .sorted()
+                        .collect(Collectors.joining("|", ENVELOPE + "|06|", ""))
+                : text;
+    }
+
+    static Map<String, String> ofAnyLength(String text) {
         LabelElements elements = new LabelElements();
         if (text.startsWith(ENVELOPE)) {
             elements.readEnvelope(text);
         } else if (text.startsWith("(")) {
             BRACKETED.matcher(text).results().forEach(found -> elements.put(found.group(1), found.group(2)));
-        } else if (text.length() > Code.LENGTH + 1) {
+        } else {
             elements.readUnbracketed(text);
         }
         return elements.repeated ? Map.of() : elements.values;

@@ -1,10 +1,13 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.text.Spelling;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +50,12 @@ public record LabelText(
     private static final Pattern DATE = Pattern.compile("([0-9]{2})?([0-9]{2})([0-9]{2})([0-9]{2})");
 
     private static final Pattern SSCC = Pattern.compile("(?:00)?([0-9]{18})");
+
+    private static final Pattern SCANNER_FRAME =
+            Pattern.compile("^[\\x00-\\x20]*+(?:][A-Za-z][0-9A-Za-z])?\\|?|[\\x00-\\x20|]{1,8}$");
+    private static final Pattern WEB_LINK = Pattern.compile("(?i)https?://([^/?#]+)(.*)");
+    private static final Pattern SGTIN_URN =
+            Pattern.compile("urn:epc:id:sgtin:(?=[0-9.]{14}\\.)([0-9]{4,12})\\.([0-9])([0-9]*)\\.(.+)");
 
     /** What the keys of a scanner with the US layout give on a German, a French and a Czech keyboard, and with Shift locked. */
     private static final Map<String, String> KEYBOARDS = Map.of(
@@ -164,6 +173,45 @@ public record LabelText(
         return date.group(4).equals("00") && date.group(3).matches("0[1-9]|1[0-2]")
                 ? ofMonth.apply(YearMonth.parse(month)).toString()
                 : month + "-" + date.group(4);
+    }
+
+    /** The text as a serial that JiTrace did not make, in which nothing may be tidied. Empty for several labels. */
+    public static Optional<PrintedSerial> printed(String seen) {
+        if (seen.length() > CHARACTERS_MAX || seen.indexOf("://") != seen.lastIndexOf("://")) {
+            return Optional.empty();
+        }
+        String text =
+                SCANNER_FRAME.matcher(SEPARATOR.matcher(seen).replaceAll("|")).replaceAll("");
+        Matcher link = WEB_LINK.matcher(text);
+        Matcher urn = SGTIN_URN.matcher(text);
+        if (link.matches()) {
+            Matcher item = ITEM_LINK.matcher(text.split("[?#]", 2)[0]);
+            return item.find() && item.group(1) != null
+                    ? besideGtin(item.group(1), unescaped(item.group(3)))
+                    : PrintedSerial.of("", link.group(1).toLowerCase(Locale.ROOT) + link.group(2));
+        } else if (urn.matches()) {
+            return besideGtin(
+                    Gtin.withCheck(urn.group(2) + urn.group(1) + urn.group(3)).value(), unescaped(urn.group(4)));
+        } else if (text.startsWith(PrintedSerial.URN)) {
+            return PrintedSerial.of("", unescaped(text.substring(PrintedSerial.URN.length())));
+        }
+        Map<String, String> elements = LabelElements.ofAnyLength(text);
+        return elements.containsKey(LabelElements.GTIN) && elements.containsKey(LabelElements.SERIAL)
+                ? besideGtin(
+                        elements.get(LabelElements.GTIN).strip(),
+                        elements.get(LabelElements.SERIAL).strip())
+                : PrintedSerial.of("", LabelElements.makersMark(text));
+    }
+
+    private static Optional<PrintedSerial> besideGtin(String gtin, String serial) {
+        return GTIN.matcher(gtin).matches()
+                ? PrintedSerial.of("0".repeat(GTIN_DIGITS - gtin.length()) + gtin, serial)
+                : Optional.empty();
+    }
+
+    /** A part of a link or URN without its escapes. */
+    public static String unescaped(String part) {
+        return LabelElements.decoded(part);
     }
 
     /** The item's code in a text of any form; empty when there is none or it has a typing error. */

@@ -10,6 +10,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import java.util.function.Function;
 import org.hibernate.Session;
 
 /**
@@ -50,6 +51,21 @@ public class QuotaReservation {
      * @param who user of the brand in whose name the codes are issued
      */
     public OrderingCodes.Order reserve(Session session, SignedIn who, String ref, String productId, int count) {
+        return reserve(session, ref, productId, count, batch -> issues.start(session, who, batch));
+    }
+
+    /** The same for a caller that sends the issue itself, by {@link IssuingCodes}; its job may be "". */
+    public OrderingCodes.Order reserveWithoutIssue(
+            Session session, SignedIn who, String ref, String productId, int count, String job) {
+        return reserve(session, ref, productId, count, batch -> issues.keep(session, who, batch, job));
+    }
+
+    private OrderingCodes.Order reserve(
+            Session session,
+            String ref,
+            String productId,
+            int count,
+            Function<CodeBatch, OrderingCodes.Ordered> store) {
         if (Suspension.isInForce(session)) {
             return new OrderingCodes.NotOrdered(Suspension.REFUSAL, "");
         }
@@ -75,6 +91,6 @@ public class QuotaReservation {
                 new Gtin(product.get().gtin()),
                 count,
                 licence.get().id());
-        return issues.start(session, who, batch);
+        return store.apply(batch);
     }
 }

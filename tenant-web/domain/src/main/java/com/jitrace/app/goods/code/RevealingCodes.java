@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.SecretText;
@@ -86,6 +88,16 @@ public class RevealingCodes {
 
         public List<Code> codes(IntStream indexes) {
             return batch.withCodes(codes -> indexes.mapToObj(codes::code).toList());
+        }
+
+        /** Whether its items carry serials that JiTrace did not make, in place of their codes. */
+        public boolean isAdopted() {
+            return batch.isAdopted();
+        }
+
+        /** Empty unless the batch is adopted; in a session on its brand's database. */
+        public Optional<PrintedSerial> serial(Session session, int index) {
+            return batch.serial(session, index);
         }
 
         public IssuedItem item(int index) {
@@ -175,6 +187,12 @@ public class RevealingCodes {
         return open(brand, CodePurpose.SINGLE_ITEM, ref, 1)
                 .filter(codes -> index >= 0 && index < codes.batch().batchCount())
                 .map(codes -> codes.item(index));
+    }
+
+    /** For a reader that has shown the item's serial. The index has decided whether it may find it. */
+    static Optional<Code> ofShownSerial(Optional<KnownBatches.Batch> batch, SerialIndex.AdoptedItem item) {
+        return batch.filter(one -> one.facts().brand().equals(item.brand()))
+                .map(one -> one.withCodes(codes -> codes.code(item.index())));
     }
 
     /** A batch of the reader's own, in a transaction on its database; throws for any other. */

@@ -31,8 +31,13 @@ class StartingIssues {
                 session,
                 who,
                 new JobRequest(IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
+        return keep(session, who, batch, job.id());
+    }
+
+    OrderingCodes.Ordered keep(Session session, SignedIn who, CodeBatch batch, String job) {
+        String ref = batch.ref();
         byte[] wrapped = keyring.wrapBatchKey(session, who.organisation(), ref, keyring.newBatchKey());
-        session.persist(batch.ordered(job.id(), wrapped, who.accountId(), clock.millis()));
-        return new OrderingCodes.Ordered(ref, job.id());
+        session.persist(batch.ordered(job, wrapped, who.accountId(), clock.millis()));
+        return new OrderingCodes.Ordered(ref, job);
     }
 }

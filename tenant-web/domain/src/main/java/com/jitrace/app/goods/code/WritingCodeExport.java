@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -23,6 +24,8 @@ import java.util.zip.ZipOutputStream;
 /** The job of an approved export: writes and hashes the file item by item; only a PDF is put together in memory. */
 @ApplicationScoped
 public class WritingCodeExport implements JobHandler {
+    private static final int SERIALS_AT_ONCE_MAX = 10_000;
+
     /**
      * First line of the CSV (RFC 4180, UTF-8). A spreadsheet cannot take any field for a formula, because all are numbers, symbols of Crockford's
      * alphabet, or links.
@@ -178,6 +181,25 @@ public class WritingCodeExport implements JobHandler {
         int done = item - export.first() + 1;
         if (done % ITEMS_PER_LOOK == 0) {
             run.progress(done, export.count());
+        }
+    }
+
+    /** The serials of an adopted batch, one in each line, in the order of its items. */
+    public void writeSerials(JobRun run, String ref, OutputStream out, Runnable alive) throws IOException {
+        int count = revealing.findBatch(ref).orElseThrow().batchCount();
+        RevealingCodes.RevealedCodes codes = revealing
+                .open(run.organisation(), CodePurpose.APPROVED_FILE, ref, count)
+                .orElseThrow();
+        for (int from = 0; from < count; from += SERIALS_AT_ONCE_MAX) {
+            int first = from;
+            String lines = databases.read(
+                    run.organisation(),
+                    session -> IntStream.range(first, Math.min(count, first + SERIALS_AT_ONCE_MAX))
+                            .mapToObj(index ->
+                                    codes.serial(session, index).orElseThrow().name() + "\n")
+                            .collect(Collectors.joining()));
+            out.write(lines.getBytes(StandardCharsets.UTF_8));
+            alive.run();
         }
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -34,7 +33,10 @@ public class KnownItems {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public Optional<KnownItem> find(String typed) {
-        return LabelText.code(typed).flatMap(codeLookup::locate).flatMap(item -> known(item.ref(), item.index()));
+        return codeLookup
+                .read(user.required().organisation(), typed)
+                .flatMap(codeLookup::locate)
+                .flatMap(item -> known(item.ref(), item.index()));
     }
 
     /** The item with this index in a batch, counted from 0. */

@@ -3,7 +3,6 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.UnitLabels;
@@ -47,20 +46,15 @@ class ReadingScans {
 
     List<DeliveryComparison.Scan> read(OrganisationId self, List<String> typed) {
         List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
-        Map<String, Code> codes = there.stream()
-                .distinct()
-                .filter(text -> LabelText.code(text).isPresent())
-                .collect(Collectors.toMap(
-                        text -> text, text -> LabelText.code(text).orElseThrow()));
+        Map<String, Code> codes = visibleCodes.read(self, there);
         Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
         Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
         return there.stream()
                 .map(text -> {
                     Code code = codes.get(text);
                     IssuedItem item = code == null ? null : located.get(code);
-                    Pieces pieces = item != null
-                            ? Pieces.of(item.ref(), item.index(), item.index())
-                            : code != null ? Pieces.NONE : named(self, text, own);
+                    Pieces pieces =
+                            item != null ? Pieces.of(item.ref(), item.index(), item.index()) : named(self, text, own);
                     return new DeliveryComparison.Scan(text, pieces);
                 })
                 .toList();

@@ -117,8 +117,7 @@ public class DespatchBook {
         DespatchAdvice advice = addressed.advice();
         Despatch known = rows.open(
                 addressed.id(), true, addressed.from().id(), addressed.to().id(), advice.despatch(), unitOfWork.now());
-        List<String> orders = Stream.concat(
-                        known.orders().stream(), advice.order().lines())
+        List<String> orders = Stream.concat(known.orders().stream(), advice.orders().stream())
                 .distinct()
                 .toList();
         List<AdviceLine> lines = advice.lines().stream()

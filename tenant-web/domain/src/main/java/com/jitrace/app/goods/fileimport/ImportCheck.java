@@ -10,7 +10,7 @@ import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Turns the rows of a file of movements into steps, and reports each faulty cell. A step's row is its line. */
 final class ImportCheck {
@@ -44,6 +45,9 @@ final class ImportCheck {
 
     /** The issued codes, and suggestions for mistyped ones. */
     interface CodeTable {
+        /** Adopted serials as codes, and the SGTINs of cases as ids. */
+        Map<String, String> translate(List<String> texts);
+
         Map<Code, IssuedItem> locate(List<Code> codes);
 
         /** Issued codes that differ from the typed text by one typing error. */
@@ -59,6 +63,7 @@ final class ImportCheck {
     private final ReleaseColumns releases;
     private final TillColumns till;
     private final Map<String, Integer> firstLines = new HashMap<>();
+    private final Map<String, String> plain = new HashMap<>();
     private int suggestedCodes;
 
     ImportCheck(FileCheck check, long now, CodeTable codes, PartnerTable partners) {
@@ -77,9 +82,18 @@ final class ImportCheck {
         List<LabelText> labels = rows.stream()
                 .map(row -> LabelText.of(row.text(MovementColumns.CODE)))
                 .toList();
-        Map<Code, IssuedItem> located = codes.locate(labels.stream()
+        Map<Code, IssuedItem> located = new HashMap<>(codes.locate(labels.stream()
                 .flatMap(label -> Code.read(label.serial()).stream())
-                .toList());
+                .toList()));
+        plain.putAll(codes.translate(IntStream.range(0, rows.size())
+                .filter(at -> Code.read(labels.get(at).serial())
+                        .filter(located::containsKey)
+                        .isEmpty())
+                .mapToObj(at -> rows.get(at).text(MovementColumns.CODE))
+                .toList()));
+        located.putAll(codes.locate(plain.values().stream()
+                .flatMap(text -> Code.read(text).stream())
+                .toList()));
         List<Step> steps = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             check.progress(at);
@@ -123,10 +137,10 @@ final class ImportCheck {
 
     private Optional<Selection.Found> goods(FieldRow row, LabelText label, Map<Code, IssuedItem> located) {
         String typed = row.text(MovementColumns.CODE);
-        if (OF_UNITS.contains(act) && SelectedItems.isUnit(typed)) {
+        if (OF_UNITS.contains(act) && SelectedItems.isUnit(plain.getOrDefault(typed, typed))) {
             return Optional.of(unit(typed)).filter(unit -> isFirst(row, unit)).map(Selection.Found::ofUnit);
         }
-        Optional<Code> code = Code.read(label.serial());
+        Optional<Code> code = Code.read(plain.getOrDefault(typed, label.serial()));
         if (code.isEmpty()) {
             check.fault(
                     typed.isEmpty()
@@ -139,7 +153,7 @@ final class ImportCheck {
     }
 
     private static String unit(String typed) {
-        return Sscc.read(typed).map(Sscc::value).orElse(typed);
+        return UnitLabels.numberIn(typed).orElse(typed);
     }
 
     private boolean isFirst(FieldRow row, String named) {

@@ -161,6 +161,11 @@ public class MovementImporter implements Importer {
     private ImportCheck.CodeTable issued(OrganisationId self) {
         return new ImportCheck.CodeTable() {
             @Override
+            public Map<String, String> translate(List<String> texts) {
+                return visibleCodes.translate(self, texts);
+            }
+
+            @Override
             public Map<Code, IssuedItem> locate(List<Code> codes) {
                 return visibleCodes.locate(self, codes);
             }

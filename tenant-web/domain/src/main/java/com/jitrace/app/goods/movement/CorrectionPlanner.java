@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -7,9 +8,13 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Details;
@@ -19,6 +24,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Plans corrections of own records. The first record stays on the chain; a further entry restores the state before it, for the goods that no
@@ -29,9 +38,18 @@ class CorrectionPlanner {
     private final CertifiedRecords records;
     private final MovementRules rules;
     private final Recording recording;
+    private final SelectionResolver resolver;
+    private final UnitOfWork unitOfWork;
 
     @Inject
-    CorrectionPlanner(CertifiedRecords records, MovementRules rules, Recording recording) {
+    CorrectionPlanner(
+            CertifiedRecords records,
+            MovementRules rules,
+            Recording recording,
+            SelectionResolver resolver,
+            UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
+        this.resolver = resolver;
         this.records = records;
         this.rules = rules;
         this.recording = recording;
@@ -52,12 +70,56 @@ class CorrectionPlanner {
             return MovementPlan.refused(
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
         }
-        List<Refusal> refusals =
-                rules.firstRefusals(self, Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
-        BrandShare all = BrandShare.together(goods.getFirst(), shares)
-                .of(
-                        goods.getFirst(),
-                        reversals.stream().mapToInt(Reversal::items).sum());
+        return plan(who, reversals, shares, where);
+    }
+
+    MovementPlan correct(SignedIn who, CorrectGoods command) {
+        OrganisationId self = who.organisation();
+        ResolvedSelection named = resolver.asItems(self, command.goods());
+        if (!named.refusals().isEmpty()) {
+            return new MovementPlan.Refused(named.refusals());
+        } else if (named.shares().stream()
+                        .map(share -> share.party().id())
+                        .distinct()
+                        .count()
+                != 1) {
+            return MovementPlan.refused("", "capture.one-brand");
+        }
+        String party = named.shares().getFirst().party().id();
+        LastSteps last =
+                unitOfWork.readDatabaseOf(self, session -> LastSteps.of(session, BrandShare.itemsOf(named.shares())));
+        if (!last.allAre(step -> step.author().equals(party))) {
+            return MovementPlan.refused("", "capture.moved-on");
+        } else if (!last.allAre(isMeant(self, command))) {
+            return MovementPlan.refused(
+                    "", command.submissions().isEmpty() ? CorrectGoods.NO_SHIPMENT : "capture.moved-on");
+        } else if (!last.canBeCorrected(unitOfWork.now())) {
+            return MovementPlan.refused("", "capture.not-correctable-now");
+        }
+        return unitOfWork
+                .readDatabaseOf(self, last::reversals)
+                .map(reversals -> plan(who, reversals, named.shares(), command.where()))
+                .orElseGet(() -> MovementPlan.refused("", "capture.part-of-unit"));
+    }
+
+    private Predicate<ItemEvent> isMeant(OrganisationId self, CorrectGoods command) {
+        Set<String> entries = command.submissions().stream()
+                .flatMap(id -> records.find(self, id).stream())
+                .flatMap(record -> IntStream.range(0, record.statements().size())
+                        .mapToObj(index -> record.entry(index).toString()))
+                .collect(Collectors.toSet());
+        return command.submissions().isEmpty()
+                ? step -> step.act().equals(Act.SHIP.written()) && step.happenedAt() <= command.notAfter()
+                : step -> entries.contains(step.entry());
+    }
+
+    private MovementPlan plan(
+            SignedIn who, List<Reversal> reversals, List<BrandShare> shares, Optional<PlaceInput> where) {
+        Goods first = shares.getFirst().goods();
+        List<Refusal> refusals = rules.firstRefusals(
+                who.organisation(), Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
+        BrandShare all = BrandShare.together(first, shares)
+                .of(first, reversals.stream().mapToInt(Reversal::items).sum());
         return MovementPlan.unless(refusals, session -> {
             Recorded recorded = recording.write(
                     session,

@@ -5,7 +5,6 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ final class Draft {
     final List<PlannedEntry> entries = new ArrayList<>();
 
     /** The numbers for new labels, by the id of their unit. */
-    final Map<String, Sscc> labels = new HashMap<>();
+    final Map<String, String> labels = new HashMap<>();
 
     /** The numbers of new labels that other units got within a year. */
     final Set<String> recentNumbers;
@@ -63,13 +62,13 @@ final class Draft {
         return Optional.ofNullable(unitIds.get(name));
     }
 
-    void createUnit(String name, String id, Sscc label) {
+    void createUnit(String name, String id, String label) {
         unitIds.put(name, id);
         labels.put(id, label);
     }
 
     /** A unit's new label, for the first entry that packs it. */
-    Optional<Sscc> takeLabel(String unit) {
+    Optional<String> takeLabel(String unit) {
         return Optional.ofNullable(labels.get(unit)).filter(label -> labelled.add(unit));
     }
 

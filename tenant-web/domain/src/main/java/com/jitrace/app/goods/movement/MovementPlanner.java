@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.movement.command.MovementCommand;
@@ -23,6 +24,7 @@ import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
@@ -103,6 +105,7 @@ class MovementPlanner {
             case UnpackGoods unpack ->
                 planOne(who, new Step(0, new Action.Unpack(unpack.unit()), unpack.contents(), unpack.where()));
             case NameLot name -> laterLots.plan(who, name);
+            case CorrectGoods correct -> corrections.correct(who, correct);
             case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
         };
     }
@@ -225,7 +228,7 @@ class MovementPlanner {
         }
         Action.Release plain = Action.Release.of("", LotDays.NONE);
         List<Step> steps = typed.stream()
-                .filter(text -> LabelText.code(text).isPresent())
+                .filter(text -> LabelText.code(text).isPresent() || !SelectedItems.isUnit(text))
                 .map(text -> new Step(
                         0,
                         LabelledRelease.of(plain, LabelText.of(text), faults),
@@ -236,7 +239,8 @@ class MovementPlanner {
         CheckedSteps checked = checker.check(who.organisation(), steps);
         checked.refused().stream()
                 .map(CheckedSteps.RefusedStep::refusal)
-                .filter(refusal -> !refusal.code().equals(BlockReason.RELEASED.code()))
+                .filter(refusal -> !refusal.code().equals(BlockReason.RELEASED.code())
+                        && !refusal.code().equals("capture.no-unit"))
                 .distinct()
                 .forEach(faults);
         return checked.accepted();

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.movement.command.MovementCommand;
@@ -34,8 +35,10 @@ public final class MovementRoles {
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
                 || switch (act) {
-                    case SHIP, RECEIVE, PACK, OBSERVE -> who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
-                    case SELL, RETURN, UNPACK, CORRECT -> who.has(Role.DISTRIBUTOR);
+                    case SHIP, RECEIVE, PACK, OBSERVE, CANCEL -> who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
+                    case SELL, RETURN -> who.has(Role.DISTRIBUTOR);
+                    case UNPACK, CORRECT ->
+                        who.has(Role.DISTRIBUTOR) || (who.has(Role.SUPPLIER) && isContractManufacturer(unitOfWork));
                     case ASSEMBLE, DISASSEMBLE, DESTROY -> who.has(Role.SUPPLIER);
                     case RELEASE ->
                         (who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER)) && isContractManufacturer(unitOfWork);
@@ -74,6 +77,7 @@ public final class MovementRoles {
                     case ReturnGoods back -> Act.RETURN;
                     case RecordStep step -> Act.OBSERVE;
                     case CorrectRecord correct -> Act.CORRECT;
+                    case CorrectGoods correct -> Act.CORRECT;
                 });
     }
 }

@@ -6,9 +6,9 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -45,7 +45,7 @@ record PlannedEntry(
         Recording.Event event,
         BrandShare share,
         Optional<Packing.Contents> contents,
-        Optional<Sscc> label,
+        Optional<String> label,
         Optional<String> pallet) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
@@ -97,8 +97,8 @@ record PlannedEntry(
         BrandShare unit = BrandShare.together(Goods.unit(last.target), goods);
         List<PlannedEntry> entries = new ArrayList<>();
         for (Packing.Contents contents : portions(BrandShare.itemsOf(goods), BrandShare.unitsOf(goods))) {
-            Optional<Sscc> label = draft.takeLabel(last.target);
-            Recording.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc.value())));
+            Optional<String> label = draft.takeLabel(last.target);
+            Recording.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc)));
             entries.add(new PlannedEntry(last.action(), event, unit, Optional.of(contents), label, Optional.empty()));
         }
         return entries;
@@ -136,6 +136,7 @@ record PlannedEntry(
                 List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
             case Action.Receive receive -> List.of(new Receive(goods, details));
             case Action.Sell sell -> List.of(new Sell(goods, details));
+            case Action.Cancel cancel -> List.of(new Cancel(goods, details));
             case Action.Return back -> List.of(new Return(goods, details));
             case Action.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
             case Action.Unpredictable other -> throw new IllegalStateException("no entry records " + other);

@@ -51,11 +51,11 @@ final class PlannedStep {
     boolean predictable = true;
     Map<OrganisationId, StepDocument> documents = Map.of();
 
-    PlannedStep(Step step, long now, List<BrandShare> namedItems) {
+    PlannedStep(Step step, long now, List<BrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
         this.at = Math.min(now, step.at().orElse(now));
         this.namedItems = namedItems;
-        this.namedUnits = step.goods().units();
+        this.namedUnits = namedUnits;
     }
 
     Action action() {

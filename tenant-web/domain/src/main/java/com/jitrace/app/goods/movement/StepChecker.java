@@ -120,8 +120,7 @@ class StepChecker {
             return new CheckedSteps(draft, List.of());
         }
         return databases.read(draft.self, session -> {
-            Map<String, String> numbers = new HashMap<>();
-            draft.labels.forEach((unit, label) -> numbers.put(unit, label.value()));
+            Map<String, String> numbers = new HashMap<>(draft.labels);
             UnaryOperator<String> label = unit ->
                     numbers.computeIfAbsent(unit, id -> labels.sscc(session, id).orElse(id));
             draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));

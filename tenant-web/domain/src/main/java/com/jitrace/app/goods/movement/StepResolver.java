@@ -12,6 +12,7 @@ import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
@@ -97,10 +98,11 @@ class StepResolver {
     }
 
     private PlannedStep named(OrganisationId self, Step step, long now) {
+        Selection goods = resolver.translated(self, step.goods());
         ResolvedSelection items = misformed(step, now)
                 .map(refusal -> new ResolvedSelection(List.of(), List.of(refusal)))
-                .orElseGet(() -> resolver.withoutUnits(self, step.goods()));
-        PlannedStep planned = new PlannedStep(step, now, items.shares());
+                .orElseGet(() -> resolver.withoutUnits(self, goods));
+        PlannedStep planned = new PlannedStep(step, now, items.shares(), goods.units());
         planned.refusals.addAll(items.refusals());
         if (planned.isAccepted() && planned.namedItems.isEmpty() && planned.namedUnits.isEmpty()) {
             planned.refuse(new Refusal("", "capture.no-items"));
@@ -188,7 +190,7 @@ class StepResolver {
         boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
         Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
         if (!exists && wanted != Action.Pack.Target.NEW) {
-            Optional<Sscc> number = Sscc.read(name);
+            Optional<String> number = UnitLabels.numberIn(name);
             if (wanted == Action.Pack.Target.KNOWN || number.isEmpty()) {
                 one.refuseTarget(new Refusal(
                         name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));
@@ -199,7 +201,7 @@ class StepResolver {
         }
         one.target = draft.unitId(name).orElseThrow();
         if (one.action() instanceof Action.Pack pack) {
-            pack.label().ifPresent(label -> draft.labels.put(one.target, label));
+            pack.label().ifPresent(label -> draft.labels.put(one.target, label.value()));
         }
     }
 }

@@ -10,7 +10,6 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -102,7 +101,7 @@ class StepWriter {
         if (!received.isEmpty() && recording.isForGate(session, Act.RECEIVE, received)) {
             return new Recorded.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
         }
-        Map<String, Sscc> numbers = new HashMap<>();
+        Map<String, String> numbers = new HashMap<>();
         checked.entries()
                 .forEach(entry -> entry.label()
                         .ifPresent(label -> numbers.put(entry.share().unit().orElseThrow(), label)));

@@ -188,4 +188,8 @@ class CheckingPackings {
                         code.value(), refusal.code(), Optional.of(one), refusal.region(), refusal.arguments()))
                 .orElse(refusal);
     }
+
+    Map<String, Code> read(List<String> scanned) {
+        return visibleCodes.read(unitOfWork.user().organisation(), scanned);
+    }
 }

@@ -43,6 +43,7 @@ final class LineFile {
             .toList();
 
     private final FileCheck check;
+    private final Map<String, Code> codes;
     private final ReleaseColumns releases;
     private final Function<String, RowStatus> statuses;
     private final Map<String, Optional<Sscc>> numbers = new HashMap<>();
@@ -51,7 +52,9 @@ final class LineFile {
     /** In a list of parents and children, the rows that put a case on a pallet. */
     private final Map<Sscc, FieldRow> rowsOfCases = new HashMap<>();
 
-    LineFile(FileCheck check) {
+    /** @param codes by the text of their cell */
+    LineFile(FileCheck check, Map<String, Code> codes) {
+        this.codes = codes;
         this.check = check;
         this.releases = new ReleaseColumns(check);
         this.statuses = check.file().table().hasValues(check.file().column(STATUS))
@@ -95,7 +98,7 @@ final class LineFile {
         if (status == RowStatus.UNCLEAR) {
             check.fault(row.fault(STATUS, "table.status-unclear", row.text(STATUS)));
         } else if (status == RowStatus.BAD) {
-            LabelText.code(row.text(CODE))
+            Optional.ofNullable(codes.get(row.text(CODE)))
                     .map(items::get)
                     .ifPresent(packed -> check.fault(row.fault(STATUS, "line.rejected-later", packed.line())));
             check.row(
@@ -124,7 +127,7 @@ final class LineFile {
     private void readItem(FieldRow row) {
         check.progress(items.size());
         LabelText label = LabelText.of(row.text(CODE));
-        Optional<Code> code = Code.read(label.serial());
+        Optional<Code> code = Optional.ofNullable(codes.get(row.text(CODE)));
         Optional<Sscc> inCase = number(row, CASE);
         Optional<Sscc> pallet =
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));

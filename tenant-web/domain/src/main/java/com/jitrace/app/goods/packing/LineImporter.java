@@ -92,7 +92,13 @@ public class LineImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) throws UnreadableTable {
-        List<PackedItem> items = new LineFile(check).items();
+        List<PackedItem> items = new LineFile(
+                        check,
+                        checking.read(check.file()
+                                .rows()
+                                .map(row -> row.text(LineFile.CODE))
+                                .toList()))
+                .items();
         if (items.isEmpty() && check.isGood()) {
             throw new UnreadableTable("movements.nothing");
         }

@@ -121,7 +121,7 @@ public class PackingByScans {
     }
 
     private List<Refusal> add(Station station, String text) {
-        Optional<Code> code = LabelText.code(text);
+        Optional<Code> code = Optional.ofNullable(checking.read(List.of(text)).get(text));
         if (code.isEmpty()) {
             return refused(LabelText.suggestsOtherKeyboard(text) ? "capture.keyboard" : "capture.mistyped");
         } else if (station.items().contains(code.get())) {

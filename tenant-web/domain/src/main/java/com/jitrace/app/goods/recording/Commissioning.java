@@ -3,7 +3,6 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.UncoveredRegion;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -69,9 +68,9 @@ public class Commissioning {
         this.detailsFactory = detailsFactory;
     }
 
-    /** The code in typed or scanned text, which may be a link. */
-    public static Optional<Code> read(String typed) {
-        return LabelText.code(typed);
+    /** The codes of typed or scanned texts, which may be links or adopted serials. */
+    public Map<String, Code> read(OrganisationId self, List<String> typed) {
+        return visibleCodes.read(self, typed);
     }
 
     /** The items of these codes; codes of brands for which the organisation does not work are left out. */

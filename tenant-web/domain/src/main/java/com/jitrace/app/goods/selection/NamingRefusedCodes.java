@@ -2,7 +2,6 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the caller's own texts behind a refusal. An obstacle names items by batch and number, which a shop cannot read from a code. */
 @ApplicationScoped
@@ -34,7 +34,8 @@ public class NamingRefusedCodes {
             return Map.of();
         }
         Map<String, Code> read = new LinkedHashMap<>();
-        sent.typed().forEach(text -> LabelText.code(text).ifPresent(code -> read.put(text, code)));
+        Map<String, Code> codes = visible.read(user.required().organisation(), sent.typed());
+        sent.typed().forEach(text -> Optional.ofNullable(codes.get(text)).ifPresent(code -> read.put(text, code)));
         Map<Code, IssuedItem> items = visible.locate(user.required().organisation(), read.values());
         Map<Refusal, List<String>> named = new HashMap<>();
         for (Refusal refusal : refusals) {

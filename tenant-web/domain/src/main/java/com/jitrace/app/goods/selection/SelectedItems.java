@@ -100,6 +100,11 @@ public final class SelectedItems {
         if (LabelText.hasSeveral(text)) {
             return "capture.several-labels";
         }
+        if (LabelText.printed(text)
+                .filter(serial -> serial.hasGtin() && serial.text().length() < Code.LENGTH - 1)
+                .isPresent()) {
+            return "capture.unknown-code";
+        }
         boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
                 && !visibleCodes.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";

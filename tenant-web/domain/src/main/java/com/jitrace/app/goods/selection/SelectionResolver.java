@@ -36,7 +36,18 @@ public class SelectionResolver {
         this.unitContents = unitContents;
     }
 
-    public ResolvedSelection resolve(OrganisationId self, Selection selection) {
+    /** The selection with its texts {@linkplain VisibleCodes#translate in plain form}. */
+    public Selection translated(OrganisationId self, Selection selection) {
+        if (selection instanceof Selection.Codes(List<String> typed) && typed.size() <= Selection.Codes.CODES_MAX) {
+            Map<String, String> plain = visibleCodes.translate(self, typed);
+            return new Selection.Codes(
+                    typed.stream().map(text -> plain.getOrDefault(text, text)).toList());
+        }
+        return selection;
+    }
+
+    public ResolvedSelection resolve(OrganisationId self, Selection named) {
+        Selection selection = translated(self, named);
         ResolvedSelection items = withoutUnits(self, selection);
         List<BrandShare> shares = new ArrayList<>(items.shares());
         List<Refusal> refusals = new ArrayList<>(items.refusals());
@@ -64,7 +75,7 @@ public class SelectionResolver {
         return Pieces.ofItems(unitContents.items(self, share));
     }
 
-    /** The items that a selection names one by one. Scattered codes can take several shares; ranges must fit into one entry. */
+    /** The items that a translated selection names one by one. Scattered codes can take several shares; ranges must fit into one entry. */
     public ResolvedSelection withoutUnits(OrganisationId self, Selection selection) {
         SelectedItems selected = SelectedItems.of(selection, self, visibleCodes);
         List<Refusal> refusals = new ArrayList<>(selected.refusals());

@@ -4,10 +4,15 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,9 +28,13 @@ import java.util.Optional;
 public class VisibleCodes {
     private final CodeLookup codeLookup;
     private final Organisations organisations;
+    private final UnitLabels labels;
+    private final Databases databases;
 
     @Inject
-    VisibleCodes(CodeLookup codeLookup, Organisations organisations) {
+    VisibleCodes(CodeLookup codeLookup, Organisations organisations, UnitLabels labels, Databases databases) {
+        this.databases = databases;
+        this.labels = labels;
         this.codeLookup = codeLookup;
         this.organisations = organisations;
     }
@@ -36,6 +45,35 @@ public class VisibleCodes {
         Map<Code, IssuedItem> visibleCodes = new LinkedHashMap<>(codeLookup.locate(codes));
         visibleCodes.values().removeIf(item -> !brands.computeIfAbsent(item.brand(), brand -> worksFor(self, brand)));
         return visibleCodes;
+    }
+
+    /** See {@link CodeLookup#read(OrganisationId, Collection)}. */
+    public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
+        return codeLookup.read(self, texts);
+    }
+
+    /** The texts that only a look-up understands, in plain form: an adopted serial as its item's code, and a case's GTIN and serial as its unit's id. */
+    public Map<String, String> translate(OrganisationId self, Collection<String> texts) {
+        Map<String, String> plain = new HashMap<>();
+        Map<String, Code> codes = read(self, texts);
+        List<String> others = new ArrayList<>();
+        for (String text : texts) {
+            Code code = codes.get(text);
+            if (code != null
+                    && !text.contains(code.value())
+                    && !LabelText.code(text).equals(Optional.of(code))) {
+                plain.put(text, code.value());
+            } else if ((code == null
+                            || (text.length() > Code.LENGTH
+                                    && codeLookup.issuer(code).isEmpty()))
+                    && LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()) {
+                others.add(text);
+            }
+        }
+        if (!others.isEmpty()) {
+            plain.putAll(databases.read(self, session -> labels.units(session, others)));
+        }
+        return plain;
     }
 
     /** A batch, if this organisation works for its brand. */

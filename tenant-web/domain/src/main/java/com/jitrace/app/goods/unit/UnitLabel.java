@@ -17,9 +17,9 @@ public class UnitLabel {
     @SuppressWarnings("NullAway.Init")
     protected UnitLabel() {}
 
-    UnitLabel(String unitId, Sscc sscc, long createdAt) {
+    UnitLabel(String unitId, String sscc, long createdAt) {
         this.unitId = unitId;
-        this.sscc = sscc.value();
+        this.sscc = sscc;
         this.createdAt = createdAt;
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.unit;
 
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -38,16 +40,25 @@ public class UnitLabels {
         this.clock = clock;
     }
 
+    /** The number that a unit with this label has: its SSCC, or its GTIN and serial. */
+    public static Optional<String> numberIn(String scanned) {
+        return Sscc.read(scanned)
+                .map(Sscc::value)
+                .or(() -> LabelText.printed(scanned)
+                        .filter(PrintedSerial::hasGtin)
+                        .map(PrintedSerial::name));
+    }
+
     /** The unit with this id (32 hex digits) or with this SSCC on its label; the newest one, if a number was used again. */
     public Optional<String> unit(Session session, String named) {
         String tidy = named.trim().toLowerCase(java.util.Locale.ROOT);
         if (tidy.matches("[0-9a-f]{32}")) {
             return Optional.of(tidy);
         }
-        return Sscc.read(named)
+        return numberIn(named)
                 .flatMap(sscc -> session.createQuery(
                                 "from UnitLabel l where l.sscc = :sscc order by l.createdAt desc", UnitLabel.class)
-                        .setParameter("sscc", sscc.value())
+                        .setParameter("sscc", sscc)
                         .setMaxResults(1)
                         .uniqueResultOptional()
                         .map(UnitLabel::unitId));
@@ -56,7 +67,7 @@ public class UnitLabels {
     /** The same for many names in one query; unknown ones are left out. */
     public Map<String, String> units(Session session, Collection<String> names) {
         Map<String, String> numbers = new HashMap<>();
-        names.forEach(name -> Sscc.read(name).ifPresent(sscc -> numbers.put(name, sscc.value())));
+        names.forEach(name -> numberIn(name).ifPresent(sscc -> numbers.put(name, sscc)));
         Map<String, String> newest = new HashMap<>();
         if (!numbers.isEmpty()) {
             Sql.of("SELECT sscc, unit_id FROM unit_label WHERE sscc IN (?) ORDER BY created_at", numbers.values())
@@ -79,8 +90,8 @@ public class UnitLabels {
     }
 
     /** Whether a unit got this number within the year for which GS1 forbids to use it again. */
-    private boolean isRecent(Session session, Sscc sscc) {
-        return unit(session, sscc.value())
+    private boolean isRecent(Session session, String sscc) {
+        return unit(session, sscc)
                 .filter(unit ->
                         session.find(UnitLabel.class, unit).createdAt() > clock.millis() - NUMBER_RESERVED.toMillis())
                 .isPresent();
@@ -98,20 +109,20 @@ public class UnitLabels {
     }
 
     /** Stores labels by the ids of their units. A unit that has one keeps it. */
-    public void keepAll(Session session, Map<String, Sscc> labels) {
+    public void keepAll(Session session, Map<String, String> labels) {
         Sql.insert(
                 session,
                 "INSERT INTO unit_label (unit_id, sscc, created_at)",
                 labels.entrySet().stream()
-                        .map(label -> List.of(label.getKey(), label.getValue().value(), clock.millis()))
+                        .map(label -> List.of(label.getKey(), label.getValue(), clock.millis()))
                         .toList(),
                 " ON DUPLICATE KEY UPDATE unit_id = unit_id");
     }
 
     /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */
-    private void keepOfSender(Session session, String unit, Sscc sscc) {
+    private void keepOfSender(Session session, String unit, String sscc) {
         if (session.find(UnitLabel.class, unit) == null) {
-            long since = unit(session, sscc.value())
+            long since = unit(session, sscc)
                     .filter(first -> isRecent(session, sscc)
                             && !new Units(session).contents(first).isEmpty())
                     .map(first -> session.find(UnitLabel.class, first).createdAt() - 1)
@@ -139,7 +150,7 @@ public class UnitLabels {
         organisations
                 .partyById(toParty)
                 .ifPresent(party -> databases.of(party.organisation(), session -> {
-                    known.forEach(label -> keepOfSender(session, label.unitId(), new Sscc(label.sscc())));
+                    known.forEach(label -> keepOfSender(session, label.unitId(), label.sscc()));
                     return true;
                 }));
     }

@@ -2,8 +2,11 @@ package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.despatch.DespatchNumbers;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -52,15 +55,18 @@ public class Searching {
             return List.of();
         }
         Optional<Sscc> sscc = Sscc.read(text.text());
-        Optional<Code> code = Code.read(text.code());
+        Optional<Code> code = Code.read(text.code())
+                .map(typedCode ->
+                        codes.read(user.required().organisation(), text.text()).orElse(typedCode));
         if (sscc.isEmpty() && code.isPresent()) {
             // the answer is the same whether the code exists or not; its page says what this organisation knows
             return List.of(new Hit(Hit.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
         }
         return Stream.of(
                         numbered(text),
+                        adopted(text.text()),
                         near(text),
-                        units(sscc.map(Sscc::value).orElse(text.text())),
+                        units(UnitLabels.numberIn(text.text()).orElse(text.text())),
                         orders(text),
                         despatches(text.text()),
                         lots(text.text()),
@@ -81,6 +87,21 @@ public class Searching {
                         item.ref() + " " + (item.first() + 1),
                         product(item.ref()),
                         true))
+                .stream()
+                .toList();
+    }
+
+    private List<Hit> adopted(String text) {
+        return codes
+                .read(user.required().organisation(), text)
+                .flatMap(codes::locate)
+                .filter(item -> isKnown(item.ref(), item.index()))
+                .map(item -> new Hit(
+                        Hit.Kind.ITEM,
+                        item.code().value(),
+                        text,
+                        product(item.ref()),
+                        LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()))
                 .stream()
                 .toList();
     }
@@ -108,7 +129,7 @@ public class Searching {
         if (text.matches("[0-9a-fA-F]{32}")) {
             return List.of(new Hit(Hit.Kind.UNIT, text, text, "", true));
         }
-        return text.matches("[0-9]{4,18}")
+        return text.matches("[0-9]{4,18}|\\(01\\)[!-~]+")
                 ? rows(
                         Hit.Kind.UNIT,
                         Sql.of(

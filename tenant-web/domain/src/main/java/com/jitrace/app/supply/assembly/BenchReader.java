@@ -4,7 +4,6 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -65,11 +64,13 @@ class BenchReader {
         OrganisationId self = unitOfWork.user().organisation();
         List<Refusal> refusals = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
+        Map<String, Code> read = visibleCodes.read(
+                self, Stream.concat(parts.stream(), Stream.of(item)).toList());
         for (String text : parts) {
-            LabelText.code(text)
+            Optional.ofNullable(read.get(text))
                     .ifPresentOrElse(codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
         }
-        Optional<Code> named = LabelText.code(item);
+        Optional<Code> named = Optional.ofNullable(read.get(item));
         if (named.isEmpty()) {
             refusals.add(new Refusal(item.trim(), "capture.mistyped"));
         }

@@ -30,7 +30,12 @@ final class CodeFilter {
     }
 
     static long hash(Code code) {
-        byte[] tagged = ("jitrace/v1/recalled\n" + code.value()).getBytes(StandardCharsets.US_ASCII);
+        return hash(code.value());
+    }
+
+    /** @param printed a code, or the name of an adopted serial */
+    static long hash(String printed) {
+        byte[] tagged = ("jitrace/v1/recalled\n" + printed).getBytes(StandardCharsets.US_ASCII);
         return HexFormat.fromHexDigitsToLong(Hash.over(tagged).hex(), 0, 2 * Long.BYTES);
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recalllist;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -15,11 +16,11 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.hibernate.Session;
@@ -28,7 +29,6 @@ import org.hibernate.Session;
 @ApplicationScoped
 class RecalledCodes {
     private static final int FILTER_ITEMS_MAX = 1_000_000;
-    private static final int CODES_AT_ONCE_MAX = 20_000;
     private static final long KEPT_BYTES_MAX = 32L << 20;
     private static final int ENTRY_BYTES_MIN = 4_096;
 
@@ -96,11 +96,13 @@ class RecalledCodes {
         List<String> batches = new ArrayList<>();
         List<String> unlisted = new ArrayList<>();
         Map<String, BitSet> items = new TreeMap<>();
+        Set<String> adopted = AdoptedSerials.batches(session);
         int room = FILTER_ITEMS_MAX;
         for (Map.Entry<String, BitSet> batch :
                 new TreeMap<>(new RecalledItems(model, session).of(List.copyOf(sizes.keySet()))).entrySet()) {
-            int count = batch.getValue().cardinality();
-            if (count == sizes.getOrDefault(batch.getKey(), 0L)) {
+            // a serial does not begin with its batch, so it is listed beside its code
+            int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
+            if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {
                 batches.add(batch.getKey());
             } else if (count > room) {
                 unlisted.add(batch.getKey());
@@ -118,13 +120,12 @@ class RecalledCodes {
     private CodeFilter filter(Session session, OrganisationId brand, Map<String, BitSet> items) {
         LongStream.Builder hashes = LongStream.builder();
         items.forEach((ref, indexes) -> {
-            int[] all = indexes.stream().toArray();
-            for (int from = 0; from < all.length; from += CODES_AT_ONCE_MAX) {
-                revealing
-                        .openOwn(session, brand, CodePurpose.RECALL_FILTER, ref, all.length)
-                        .codes(Arrays.stream(all, from, Math.min(all.length, from + CODES_AT_ONCE_MAX)))
-                        .forEach(code -> hashes.add(CodeFilter.hash(code)));
-            }
+            RevealingCodes.RevealedCodes codes =
+                    revealing.openOwn(session, brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
+            indexes.stream().forEach(index -> {
+                hashes.add(CodeFilter.hash(codes.code(index)));
+                codes.serial(session, index).ifPresent(serial -> hashes.add(CodeFilter.hash(serial.name())));
+            });
         });
         return new CodeFilter(hashes.build().toArray());
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -29,6 +30,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -96,8 +98,10 @@ public class ScanningParts {
         SignedIn who = unitOfWork.user();
         OwnParties self = finding.self(who.organisation());
         List<Answer> answers = new ArrayList<>();
+        Map<String, Code> codes = codeLookup.read(
+                who.organisation(), scans.stream().map(ScanRequest::seen).toList());
         for (ScanRequest scan : scans) {
-            Asked asked = new Asked(who, self, scan, clientId(scan));
+            Asked asked = new Asked(who, self, scan, clientId(scan), Optional.ofNullable(codes.get(scan.seen())));
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
             Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
@@ -111,7 +115,7 @@ public class ScanningParts {
         return answers;
     }
 
-    private record Asked(SignedIn who, OwnParties self, ScanRequest scan, String clientId) {}
+    private record Asked(SignedIn who, OwnParties self, ScanRequest scan, String clientId, Optional<Code> code) {}
 
     /**
      * What was read before the gate was locked.
@@ -138,7 +142,9 @@ public class ScanningParts {
 
     private Seen look(Session session, String gate, Asked asked) {
         long height = finding.height(session);
-        ScannedText reading = ScannedText.of(asked.scan().seen());
+        ScannedText reading = asked.code()
+                .<ScannedText>map(ScannedText.Read::new)
+                .orElseGet(() -> ScannedText.of(asked.scan().seen()));
         Optional<PartItem> item = reading.found()
                 .flatMap(code -> codeLookup.locate(session, asked.who().organisation(), code))
                 .map(ScanningParts::item);

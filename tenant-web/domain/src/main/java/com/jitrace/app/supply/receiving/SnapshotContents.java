@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.unit.UnitLabels;
@@ -67,14 +68,16 @@ class SnapshotContents {
             String name = catalogue.find(session, product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == TakingSnapshots.Form.LISTED && sample.isMeasured(product);
-            List<Code> codes = revealing
-                    .openOwn(session, self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size())
-                    .codes(some.stream().mapToInt(part -> part.item().index()));
-            for (int i = 0; i < codes.size(); i++) {
-                KnownPart part = some.get(i);
+            RevealingCodes.RevealedCodes codes =
+                    revealing.openOwn(session, self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size());
+            for (KnownPart part : some) {
+                int index = part.item().index();
+                String printed = codes.serial(session, index)
+                        .map(serial -> asScanned(serial.name()))
+                        .orElseGet(() -> codes.code(index).value());
                 boolean waits = measured || part.standing().state() == PartState.MEASURE;
                 arrivals.add(new SnapshotBytes.Arrival(
-                        SnapshotBytes.codeHash(salt, codes.get(i).value()),
+                        SnapshotBytes.codeHash(salt, printed),
                         name,
                         waits
                                 ? part.decision(expected).and(List.of(Reason.ACCEPTED_OFFLINE))
@@ -87,6 +90,11 @@ class SnapshotContents {
         SnapshotBytes.Content content = new SnapshotBytes.Content(
                 gate.id(), now, now + TakingSnapshots.VALID_MILLIS, salt, arrivals, incoming.all());
         return form == TakingSnapshots.Form.COMPACT ? SnapshotBytes.compact(content) : SnapshotBytes.json(content);
+    }
+
+    /** A device takes a serial that happens to be well-formed for a code. */
+    private static String asScanned(String name) {
+        return LabelText.code(name).map(Code::value).orElse(name);
     }
 
     /** The outermost units that have an SSCC. */
@@ -102,8 +110,8 @@ class SnapshotContents {
                                     .toList())
                             .and(sample.missing(inside) > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of());
                     labels.sscc(sample.session(), unit)
-                            .ifPresent(sscc -> units.add(
-                                    new SnapshotBytes.Arrival(SnapshotBytes.codeHash(salt, sscc), "", decision)));
+                            .ifPresent(sscc -> units.add(new SnapshotBytes.Arrival(
+                                    SnapshotBytes.codeHash(salt, asScanned(sscc)), "", decision)));
                 });
         return units;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -15,6 +16,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Checks whether an organisation may register parts of a part number now, and finds the specification for them. */
@@ -56,6 +58,13 @@ class Assignments {
                                 .collect(Collectors.toSet()))
                         .orElse(Set.of());
         return parts.specification(product)
-                .map(newest -> new Assignment(party.tenant(), party, own, number.get(), newest, drawn));
+                .map(newest -> new Assignment(
+                        party.tenant(),
+                        party,
+                        own,
+                        number.get(),
+                        newest,
+                        Stream.concat(drawn.stream(), AdoptedSerials.batchesFor(session, party.id(), product).stream())
+                                .collect(Collectors.toSet())));
     }
 }

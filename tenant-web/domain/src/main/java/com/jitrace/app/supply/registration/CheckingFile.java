@@ -2,7 +2,6 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
@@ -25,22 +24,19 @@ final class CheckingFile {
     private final RecordFile file;
     private final Optional<Assignment> assignment;
     private final Map<Code, IssuedItem> located;
+    private final Map<String, Code> codes;
     private final String columns;
     private final Map<String, Integer> firstRow = new HashMap<>();
     private final List<Good> good = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
 
-    CheckingFile(RecordFile file, Optional<Assignment> assignment, Map<Code, IssuedItem> located) {
+    CheckingFile(
+            RecordFile file, Optional<Assignment> assignment, Map<String, Code> codes, Map<Code, IssuedItem> located) {
+        this.codes = codes;
         this.file = file;
         this.columns = String.join(",", file.header());
         this.assignment = assignment;
         this.located = located;
-    }
-
-    static List<Code> codes(RecordFile file) {
-        return file.rows().stream()
-                .flatMap(row -> Commissioning.read(file.code(row)).stream())
-                .toList();
     }
 
     Result check() {
@@ -68,7 +64,7 @@ final class CheckingFile {
     }
 
     private Optional<IssuedItem> item(int number, String typed) {
-        Optional<Code> code = Commissioning.read(typed);
+        Optional<Code> code = Optional.ofNullable(codes.get(typed));
         if (code.isEmpty()) {
             RecordProblem kind = typed.isEmpty() ? RecordProblem.CODE_MISSING : RecordProblem.CODE_MISTYPED;
             return fault(number, "code", typed, kind, "");

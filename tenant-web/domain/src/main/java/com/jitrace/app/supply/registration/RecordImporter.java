@@ -29,6 +29,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -109,9 +110,19 @@ public class RecordImporter implements Importer {
                 .map(one -> one.specification().specification()));
     }
 
+    private Map<String, Code> codes(RecordFile file) {
+        return commissioning.read(
+                unitOfWork.user().organisation(),
+                file.rows().stream().map(file::code).toList());
+    }
+
     /** It decides the file's part number. */
     private Optional<IssuedItem> firstItem(RecordFile file) {
-        List<Code> codes = CheckingFile.codes(file);
+        List<Code> codes = file.rows().stream()
+                .map(file::code)
+                .map(codes(file)::get)
+                .filter(Objects::nonNull)
+                .toList();
         Map<Code, IssuedItem> located = commissioning.locate(unitOfWork.user().organisation(), codes);
         return codes.stream()
                 .flatMap(code -> Stream.ofNullable(located.get(code)))
@@ -136,10 +147,12 @@ public class RecordImporter implements Importer {
             throw new UnreadableTable("part.not-authorised-now");
         }
         first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
+        Map<String, Code> codes = codes(file);
         CheckingFile.Result result = new CheckingFile(
                         file,
                         assignment,
-                        commissioning.locate(unitOfWork.user().organisation(), CheckingFile.codes(file)))
+                        codes,
+                        commissioning.locate(unitOfWork.user().organisation(), codes.values()))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
         // a restarted job finds its own records

@@ -84,7 +84,8 @@ public class RegisteringParts {
      */
     public Outcome register(Made made, Optional<PlaceInput> where, boolean withDeviations) {
         SignedIn who = user.required();
-        Optional<Code> code = Commissioning.read(made.code());
+        Optional<Code> code = Optional.ofNullable(
+                commissioning.read(who.organisation(), List.of(made.code())).get(made.code()));
         if (code.isEmpty()) {
             return refused(made.code(), RecordProblem.CODE_MISTYPED);
         }

@@ -55,10 +55,13 @@ class TraceStartResolver {
     Optional<Origin> find(OrganisationId self, String typed) {
         String text = typed.trim();
 
-        Optional<IssuedItem> located = LabelText.code(text).flatMap(codeLookup::locate);
+        Optional<IssuedItem> located = codeLookup.read(self, text).flatMap(codeLookup::locate);
+        // a short serial can equal the label of a lot, which must not be hidden from a trace
+        boolean mayBeLot = LabelText.code(text).isEmpty();
         return databases.of(
                 self,
-                session -> located.flatMap(item -> item(session, item.ref(), item.index()))
+                session -> located.flatMap(item -> (mayBeLot ? lot(session, text) : Optional.<Origin>empty())
+                                .or(() -> item(session, item.ref(), item.index())))
                         .or(() -> named(session, text))
                         .or(() -> batch(session, text))
                         .or(() -> lot(session, text))

@@ -47,7 +47,7 @@ public record EventRows(Session session) {
     }
 
     /** The steps up to a log index that may concern these ascending spans, oldest first. */
-    List<ItemEvent> near(String ref, List<Run.Span> spans, long leafMax) {
+    public List<ItemEvent> near(String ref, List<Run.Span> spans, long leafMax) {
         List<Sql> ranges = new ArrayList<>();
         for (int level = 0; level <= LEVEL_MAX; level++) {
             int reach = (1 << (BITS_PER_LEVEL * level)) - 1;

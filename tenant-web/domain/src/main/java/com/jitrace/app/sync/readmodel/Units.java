@@ -148,9 +148,11 @@ public record Units(Session session) {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-public boolean wasRecalledByOwnBrand(String unit) { return Sql.of(
-                                        "SELECT COUNT(*) FROM rm_unit_event WHERE unit = ? AND act = 'recall' AND author IN (SELECT brand FROM rm_licence)",
-                                        unit)
-                                .number(session)
-                        > 0; }
+    public boolean wasRecalledByOwnBrand(String unit) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM rm_unit_event WHERE unit = ? AND act = 'recall' AND author IN (SELECT brand FROM rm_licence)",
+                                unit)
+                        .number(session)
+                > 0;
+    }
 }

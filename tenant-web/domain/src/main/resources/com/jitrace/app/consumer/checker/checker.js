@@ -82,7 +82,8 @@ function printFacts({ brand, product, owner, reasons }, status) {
 
 async function printItem(signers, code, { facts, proved, answer }) {
   if (facts.time) await printCheckpoint(signers);
-  console.log(`proved: ${tidy(code).replace(/\W/g, '?')} is ${proved.status || (facts.time ? 'unknown' : 'mistyped')}`);
+  const name = answer.proof?.serial?.name.replace(/[^!-~]/g, '?') ?? tidy(code).replace(/\W/g, '?');
+  console.log(`proved: ${name} is ${proved.status || (facts.time ? 'unknown' : 'mistyped')}`);
   if (facts.time) console.log(`as of block ${facts.height}, ${new Date(facts.time).toISOString()}`);
   if (proved.status) printFacts(answer, proved.status);
 }

@@ -97,9 +97,28 @@ const CLAIMS = {
 };
 const sentence = ({ id, result }) => `${id}: the proof ${result === 'no' ? 'contradicts' : 'does not show'} that ${CLAIMS[id]}`;
 
+/** An adopted serial stands for the code of the item to which the product's brand has bound it. */
+async function boundCode(signers, answer, { code, gtin }) {
+  demand(!answer.possibleRecalls, 'serial: it can be guessed, so it proves nothing');
+  const { serial, state, entries } = answer.proof || {};
+  if (serial === undefined) return code;
+  const { t, body } = await signers.leafOf(entries.find(entry => entry.index === serial.entry));
+  const { item, value: batch } = state;
+  const leaf = await sha([0], utf8('jitrace/v1/serial\n'), unhex(serial.salt), utf8(`${item.ref}/${item.index} ${serial.name}`));
+  const anchored =
+    !['MISTYPED', 'UNKNOWN'].includes(answer.state) && t === 'lot' && body.product === batch.product && SALT.test(serial.salt);
+  demand(
+    anchored && (await included(leaf, item.index, batch.count, pathOf(serial.path), unhex(body.lotCommit))),
+    'serial: it is not bound to this item',
+  );
+  return [code, `(01)${gtin}(21)${code}`].includes(serial.name) ? answer.code : code;
+}
+
 /** Throws unless the answer is proved; `now` is left out for a saved one. */
-export async function provedAnswer(signers, answer, { code, gtin, now }) {
+export async function provedAnswer(signers, answer, label) {
   checkForm(answer);
+  const { gtin, now } = label;
+  const code = await boundCode(signers, answer, label);
   const { state, more = [], entries = [] } = answer.proof || {};
   for (const one of state ? [state, ...more, ...entries] : []) await signers.signed(one.checkpoint);
   const found = await verify(answer, { ...signers, code, gtin, now, state: answer.state }, signers.notes);

@@ -50,7 +50,7 @@ class CodeAccessTest {
         "CodePurpose.SINGLE_ITEM, ListingWaitingParts",
         "CodePurpose.EVENTS, FollowingRecords",
         "CodePurpose.DRAWN_LIST, CodeList",
-        "CodePurpose.UNIT_CONTENTS, MappingContexts"
+        "CodePurpose.UNIT_CONTENTS, FindingEventGoods"
     })
     void eachPurposeHasItsCallers(String purpose, String callers) {
         assertThat(naming(purpose))
@@ -64,6 +64,12 @@ class CodeAccessTest {
                 .filteredOn(name -> !naming("CodePurpose.").contains(name))
                 .containsExactly("ItemProofs", "OwnableItems", "PassportSubjects");
         assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
+    }
+
+    @Test
+    void onlyTheIndexOfSerialsNamesTheItemOfAShownSerial() {
+        assertThat(naming(".ofShownSerial(")).containsExactly("CodeLookup");
+        assertThat(naming("AdoptedItem(")).containsExactly("SerialIndex");
     }
 
     private static List<String> naming(String text) {

@@ -173,6 +173,11 @@ class ImportCheckTest {
 
     private static final class Issued implements ImportCheck.CodeTable {
         @Override
+        public Map<String, String> translate(List<String> texts) {
+            return Map.of();
+        }
+
+        @Override
         public Map<Code, IssuedItem> locate(List<Code> codes) {
             Map<Code, IssuedItem> found = new HashMap<>();
             for (Code code : codes) {

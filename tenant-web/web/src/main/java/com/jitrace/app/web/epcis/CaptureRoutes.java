@@ -2,6 +2,7 @@ package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.capture.Capture;
 import com.jitrace.app.exchange.epcis.capture.CapturingEvents;
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.exchange.epcis.capture.ProvingEvents;
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The paths that take events. */
 @ApplicationScoped
@@ -33,9 +35,12 @@ public class CaptureRoutes {
     private final CapturingEvents capturing;
     private final QueryingEvents querying;
     private final ProvingEvents proving;
+    private final HandlingOpenEvents handling;
 
     @Inject
-    CaptureRoutes(CapturingEvents capturing, QueryingEvents querying, ProvingEvents proving) {
+    CaptureRoutes(
+            CapturingEvents capturing, QueryingEvents querying, ProvingEvents proving, HandlingOpenEvents handling) {
+        this.handling = handling;
         this.capturing = capturing;
         this.querying = querying;
         this.proving = proving;
@@ -45,6 +50,9 @@ public class CaptureRoutes {
         routes.add("POST", "capture", this::capture);
         routes.add("GET", "capture", this::list);
         routes.add("GET", "capture/*", call -> call.ok(json(find(call.segment(1)))));
+        routes.add("POST", "capture/*/runs", call -> handle(call, handling::runAgain));
+        routes.add("POST", "capture/*/sales", call -> handle(call, handling::runAsSales));
+        routes.add("POST", "capture/*/dismissals", call -> handle(call, handling::dismiss));
         routes.add("POST", "events", call -> {
             try (Slots.Slot slot = WAITERS.take()) {
                 captureOne(call);
@@ -93,6 +101,11 @@ public class CaptureRoutes {
                     EpcisProblem.Kind.NOT_YET,
                     "The event is accepted and not final yet. Send it again to learn the outcome; it counts once.");
         }
+        call.response()
+                .setHeader(
+                        "X-JiTrace-Outcome",
+                        "moved=" + capture.moved() + ", waiting=" + capture.waiting() + ", onlyStored="
+                                + capture.onlyStored() + ", repeated=" + capture.repeated());
         call.located(
                 HttpServletResponse.SC_CREATED,
                 "/events/" + EpcisCall.encoded(started.event()),
@@ -126,17 +139,39 @@ public class CaptureRoutes {
                 .add("stored", capture.stored())
                 .add("moved", capture.moved())
                 .add("repeated", capture.repeated())
+                .add("waiting", capture.waiting())
+                .add("onlyStored", capture.onlyStored())
+                .add(
+                        "notes",
+                        JsonFactory.array(capture.notes().stream()
+                                .map(note -> json(note.first())
+                                        .add("events", note.events())
+                                        .build())
+                                .toList()))
                 .add("committed", capture.committed())
                 .add("errors", EpcisCall.errors(capture.errors()))
                 .add(
                         "warnings",
                         JsonFactory.array(capture.warnings().stream()
-                                .map(one -> JsonFactory.object()
-                                        .add("event", one.event())
-                                        .add("code", one.code())
-                                        .add("detail", one.detail())
-                                        .build())
+                                .map(one -> json(one).build())
                                 .toList()))
                 .build();
+    }
+
+    private static JsonObjectBuilder json(EventFault remark) {
+        return JsonFactory.object()
+                .add("event", remark.event())
+                .add("code", remark.code())
+                .add("detail", remark.detail());
+    }
+
+    private void handle(EpcisCall call, Predicate<String> work) throws IOException {
+        String id = find(call.segment(1)).id();
+        if (!work.test(id)) {
+            throw new EpcisProblem(
+                    EpcisProblem.Kind.EXISTS,
+                    "The capture is running or has no open events. If you sent them again, the later capture has them.");
+        }
+        call.located(HttpServletResponse.SC_ACCEPTED, "/capture/" + id, json(find(id)));
     }
 }

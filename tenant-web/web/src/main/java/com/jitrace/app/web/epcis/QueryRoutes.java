@@ -77,6 +77,7 @@ public class QueryRoutes {
         routes.add("POST", "queries", this::save);
         routes.add("GET", "queries/*", call -> call.ok(json(queries.named(call.segment(1)))));
         routes.add("DELETE", "queries/*", call -> {
+            subscribing.endAllIfAdministrator(call.segment(1));
             queries.delete(call.segment(1));
             call.noContent();
         });

@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -38,6 +39,11 @@ record Address(Optional<String> gtin, String serial) {
             return Optional.empty();
         }
         LabelText label = LabelText.of(text);
+        Optional<PrintedSerial> exact = LabelText.printed(text)
+                .filter(serial -> serial.hasGtin() && Code.read(label.serial()).isEmpty());
+        if (exact.isPresent()) {
+            return exact.map(serial -> new Address(Optional.of(serial.gtin()), serial.text()));
+        }
         if (Code.read(label.serial()).isEmpty() && text.contains("/")) {
             try {
                 return ofPath(Optional.ofNullable(URI.create(text).getRawPath()).orElse(""));

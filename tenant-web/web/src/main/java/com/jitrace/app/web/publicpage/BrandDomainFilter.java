@@ -9,6 +9,7 @@ import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.web.publicpage.serial.VendorCodes;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -42,6 +43,7 @@ public class BrandDomainFilter implements Filter {
     private static final Pattern AT_PLATFORM =
             Pattern.compile("/(m|report|voucher|passport|trust)/.*|/\\.well-known/gs1resolver");
     private static final Pattern BEFORE_CODE = Pattern.compile("^/(report|voucher|passport)");
+    private static final Pattern NEVER_A_LINK = Pattern.compile("/(console|api|epcis|chain)/");
     private static final Pattern PRODUCT = Pattern.compile("/(?:01|label)/([^/]+)");
     private static final Pattern MEDIA = Pattern.compile("/media/([0-9A-Z]{5})/");
     private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");
@@ -55,9 +57,16 @@ public class BrandDomainFilter implements Filter {
     private final BatchOwners batchOwners;
     private final Linking linking;
     private final BaseUrl platform;
+    private final VendorCodes vendorCodes;
 
     @Inject
-    public BrandDomainFilter(ServedDomains domains, BatchOwners batchOwners, Linking linking, BaseUrl platform) {
+    public BrandDomainFilter(
+            ServedDomains domains,
+            BatchOwners batchOwners,
+            Linking linking,
+            BaseUrl platform,
+            VendorCodes vendorCodes) {
+        this.vendorCodes = vendorCodes;
         this.domains = domains;
         this.batchOwners = batchOwners;
         this.linking = linking;
@@ -76,14 +85,31 @@ public class BrandDomainFilter implements Filter {
         HttpServletResponse response = (HttpServletResponse) rawResponse;
         String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
         Optional<String> elsewhere = Optional.ofNullable(request.getHeader("Host"))
-                .filter(host -> READS.contains(request.getMethod()) && isPublic(path))
+                .filter(host -> READS.contains(request.getMethod())
+                        && (isPublic(path) || !NEVER_A_LINK.matcher(path).lookingAt()))
                 .flatMap(host -> domains.find(PORT.matcher(host).replaceFirst("")))
-                .flatMap(domain -> admit(request, path, domain));
+                .flatMap(domain -> ofVendor(request, path, domain)
+                        .or(() -> isPublic(path)
+                                ? admit(request, path, domain).map(there -> platform + there)
+                                : Optional.empty()));
         if (elsewhere.isPresent()) {
             response.setStatus(HttpServletResponse.SC_FOUND);
-            response.setHeader("Location", platform + elsewhere.get());
+            response.setHeader("Location", elsewhere.get());
         } else {
             chain.doFilter(request, response);
+        }
+    }
+
+    private Optional<String> ofVendor(HttpServletRequest request, String path, ServedDomain domain) {
+        try {
+            return isPublic(path) && !path.startsWith("/c/")
+                    ? Optional.empty()
+                    : vendorCodes.redirect(domain, request.getRequestURI(), request.getQueryString());
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "the serials under " + domain.name() + " could not be read", e);
+            request.setAttribute(SecurityFilter.BRAND_DOMAIN, domain);
+            request.setAttribute(SecurityFilter.REFUSED, Refusal.of(Problem.of(503)));
+            return Optional.empty();
         }
     }
 

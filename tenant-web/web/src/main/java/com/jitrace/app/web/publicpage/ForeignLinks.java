@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -76,7 +77,11 @@ public class ForeignLinks {
     }
 
     private boolean isOfBrand(String host, Address code) {
-        String domain = verifying.verify(code.serial()).domain();
+        String domain = verifying
+                .verifyToProve(
+                        code.gtin().filter(gtin -> Code.read(code.serial()).isEmpty()), code.serial(), Optional.empty())
+                .verdict()
+                .domain();
         return !domain.isEmpty() && ("." + host).endsWith("." + domain);
     }
 

@@ -166,7 +166,7 @@ public final class ItemPage {
             facts.add(new Fact(text.say("fact.brand"), verdict.brand() + domain));
         }
         asked.address().gtin().ifPresent(gtin -> facts.add(new Fact(text.say("fact.gtin"), gtin)));
-        facts.add(new Fact(text.say("fact.code"), verdict.code()));
+        facts.add(new Fact(text.say("fact.code"), verdict.serial().isEmpty() ? verdict.code() : verdict.serial()));
         return facts;
     }
 

@@ -100,7 +100,9 @@ public class ItemServlet extends HttpServlet {
         Visit visit = visit(request);
         Address address = asked.address();
         Verdict verdict = verifying.check(address.gtin(), address.serial(), asked.region(), visit);
-        if (verdict.state() == State.UNKNOWN && guesses.turnedAway(request, response, address)) {
+        if (verdict.state() == State.UNKNOWN
+                && !verdict.isGuessable()
+                && guesses.turnedAway(request, response, address)) {
             return;
         }
         ItemPage page = pages.page(verdict, asked, languages(request));

@@ -22,6 +22,9 @@ public final class ProofSection {
     }
 
     public String proofSentence() {
+        if (verdict.isGuessable()) {
+            return text.say("why.serial.guessable");
+        }
         String which =
                 NOTHING_PROVED.contains(verdict.state()) ? verdict.state().name() : "known";
         return text.say("proof." + which, String.valueOf(verdict.record().height()));

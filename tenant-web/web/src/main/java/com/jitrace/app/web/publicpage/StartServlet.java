@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.serial.VendorCodes;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -32,9 +33,11 @@ public class StartServlet extends HttpServlet {
 
     private final transient ForeignLinks foreignLinks;
     private final transient AnonymousRateLimits rateLimits;
+    private final transient VendorCodes vendorCodes;
 
     @Inject
-    public StartServlet(ForeignLinks foreignLinks, AnonymousRateLimits rateLimits) {
+    public StartServlet(ForeignLinks foreignLinks, AnonymousRateLimits rateLimits, VendorCodes vendorCodes) {
+        this.vendorCodes = vendorCodes;
         this.foreignLinks = foreignLinks;
         this.rateLimits = rateLimits;
     }
@@ -46,9 +49,16 @@ public class StartServlet extends HttpServlet {
         String typed =
                 Optional.ofNullable(request.getParameter("code")).orElse("").trim();
         Texts text = Texts.in(language);
-        Optional<Remark> remark = foreignLink(typed, request, text).or(() -> barcode(typed, text));
+        Optional<VendorCodes.Lookup> adopted = vendorCodes.look(BrandDomainFilter.domainOf(request), typed);
+        Optional<String> page = adopted.flatMap(VendorCodes.Lookup::page);
+        Optional<Remark> remark = page.isPresent()
+                ? Optional.empty()
+                : foreignLink(typed, request, text)
+                        .or(() -> barcode(typed, text))
+                        .or(() -> adopted.map(none -> withoutItem(none, typed, text)));
         if (!typed.isEmpty() && remark.isEmpty()) {
-            String path = Address.ofTyped(typed).orElseGet(() -> noCode(typed)).path();
+            String path = page.orElseGet(
+                    () -> Address.ofTyped(typed).orElseGet(() -> noCode(typed)).path());
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader(
                     "Location", request.getParameter("lang") == null ? path : path + "?lang=" + language.tag());
@@ -85,6 +95,16 @@ public class StartServlet extends HttpServlet {
                         code.map(known -> known.path() + "?lang="
                                         + text.language().tag())
                                 .orElse("")));
+    }
+
+    private static Remark withoutItem(VendorCodes.Lookup none, String typed, Texts text) {
+        String key = none.guessable() ? "verdict.UNKNOWN.guessable" : "verdict.UNKNOWN";
+        return new Remark(
+                none.guessable() ? "grey" : "red",
+                text.say(key + ".head"),
+                text.say(key + ".text", none.brand()),
+                "/report" + noCode(typed).path() + "?lang=" + text.language().tag(),
+                "");
     }
 
     private static Optional<Remark> barcode(String typed, Texts text) {

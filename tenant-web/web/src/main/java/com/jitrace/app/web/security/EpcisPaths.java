@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** What the security filter must know of the paths of EPCIS, which are not among the REST operations. */
 final class EpcisPaths {
-    private static final Pattern CAPTURE = Pattern.compile("/epcis(/|/capture(/[^/]*)?)?");
+    private static final Pattern CAPTURE = Pattern.compile("/epcis(/|/capture(/[^/]*){0,2})?");
 
     private EpcisPaths() {}
 

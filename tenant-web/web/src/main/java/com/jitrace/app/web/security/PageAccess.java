@@ -52,6 +52,10 @@ public final class PageAccess {
             Map.entry("/console/units.xhtml", GOODS),
             Map.entry("/console/unitlabels.xhtml", GOODS),
             Map.entry("/console/orders.xhtml", GOODS),
+            Map.entry(
+                    "/console/captures.xhtml",
+                    Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
+            Map.entry("/console/serials.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER)),
             Map.entry("/console/routes.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/route.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/lots.xhtml", BRAND),

@@ -136,8 +136,9 @@ class EpcisCaptureIT {
 
     @Test
     void aWrongLaterStepIsFoundBeforeTheFirstIsRecorded() {
-        assertThat(MAKER.errors(step("commissioning", first), shipping(SHOP, first, second)))
-                .containsExactly("2 capture.not-released");
+        assertThat(MAKER.errors(
+                        step("commissioning", first), step("receiving", second).add("disposition", "returned")))
+                .containsExactly("2 capture.not-sold");
         assertThat(MAKER.errors(
                         step("commissioning", first),
                         shipping(SHOP, first),
@@ -145,7 +146,7 @@ class EpcisCaptureIT {
                 .containsExactly("3 epcis.order");
         assertThat(MAKER.errors(
                         step("commissioning", first),
-                        shipping("urn:epc:id:pgln:4012345.99999", first),
+                        step("shipping", first),
                         step("retail_selling", first),
                         step("inspecting", first + "X"),
                         step("commissioning", second).add("eventTime", "2999-01-01T00:00:00Z")))
@@ -197,7 +198,7 @@ class EpcisCaptureIT {
                 .expect(202);
         APPLICATION.the(OutboxSender.class).round(BRAND.organisation.id());
         APPLICATION.certify();
-        assertThat(faults(SELLER.ended(accepted), "errors")).containsExactly("1 capture.not-sent");
+        assertThat(faults(SELLER.ended(accepted), "warnings")).containsExactly("1 capture.not-sent");
         assertThat(DEALER.distributor.get("submissions").text()).contains("REFUSED");
         assertThat(tea.acts(1)).endsWith("receive");
     }
@@ -253,7 +254,7 @@ class EpcisCaptureIT {
                 aggregation("ADD", first, epc(lids, 0)).add("type", "AssociationEvent"),
                 aggregation("DELETE", first, epc(lids, 0)).add("type", "AssociationEvent"),
                 step("destroying", epc(lids, 0)),
-                step("decommissioning", first));
+                step("holding", first).add("disposition", "recalled"));
         assertThat(job.getInt("moved")).isEqualTo(4);
         assertThat(faults(job, "warnings")).containsExactly("5 epcis.only-noted");
         assertThat(lids.acts(0)).endsWith("destroy");

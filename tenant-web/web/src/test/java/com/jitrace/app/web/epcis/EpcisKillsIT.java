@@ -43,7 +43,7 @@ class EpcisKillsIT {
         for (int place = 0; place < PLACES; place++) {
             String box = newSscc();
             JsonObject job = killedAndSentAgain(MAKER.proceeding(), withWrongEvents(rightEvents(place, box)), place);
-            assertThat(faults(job, "errors")).containsExactly("4 capture.not-released", "5 epcis.code-not-issued");
+            assertThat(faults(job, "errors")).containsExactly("4 capture.not-sold", "5 epcis.code-not-issued");
             assertDoneOnce(place, box);
         }
     }
@@ -74,7 +74,9 @@ class EpcisKillsIT {
         return Stream.concat(
                         right.stream(),
                         Stream.of(
-                                shipping(DEALER, epc(tea, PLACES)).build(),
+                                step("receiving", epc(tea, PLACES))
+                                        .add("disposition", "returned")
+                                        .build(),
                                 step("storing", epc(tea, PLACES) + "X").build()))
                 .toList();
     }

@@ -232,11 +232,10 @@ class EpcisQueriesIT {
                     .contains(tea.code(0))
                     .doesNotContain("wanted");
             assertThat(ADMIN.read(subscription)).doesNotContainKeys("secret", "signatureToken");
-            ADMIN.send("DELETE", query).expect(409);
-            ADMIN.send("DELETE", subscription).expect(204);
+            ADMIN.send("DELETE", query).expect(204);
             MAKER.captured(step("retail_selling", "urn:example:later"));
             assertThat(after(Duration.ofSeconds(20), receiver)).isEmpty();
-            ADMIN.send("DELETE", query).expect(204);
+            ADMIN.get(subscription).expect(404);
         }
     }
 

@@ -12,6 +12,7 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Reply;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -149,5 +150,22 @@ record TestEpcis(ApiClient client) {
         return events(query).stream()
                 .map(one -> one.getString("bizStep", one.getString("type")))
                 .toList();
+    }
+
+    /** Lets the chore run the waiting events that can go on. */
+    static void retryWaiting() {
+        APPLICATION.clock().move(Duration.ofSeconds(20));
+        APPLICATION.upkeep();
+        APPLICATION.settleAndPublish();
+    }
+
+    /** The job as it is now. */
+    JsonObject current(JsonObject job) {
+        return client.read("/epcis/capture/" + job.getString("captureID"));
+    }
+
+    static String counts(JsonObject job) {
+        return "moved %d, waiting %d, stored %d"
+                .formatted(job.getInt("moved"), job.getInt("waiting"), job.getInt("onlyStored"));
     }
 }

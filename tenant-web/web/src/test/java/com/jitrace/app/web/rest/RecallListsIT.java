@@ -123,4 +123,15 @@ class RecallListsIT {
         assertThat(bytes * 8).isLessThan(count * 27);
         assertThat(stopped(wine)).isEqualTo(wine.codes().subList(0, count));
     }
+
+    @Test
+    void adoptedSerialsAreStoppedAsTheyArePrinted() {
+        String gtin = BRAND.gtin("Cider");
+        Batch cider = BRAND.adopted(gtin, Body.EMPTY, List.of("(01)" + gtin + "(21)a-1", "(01)" + gtin + "(21)A-1"));
+        recall(cider.items(1, 1));
+        assertThat(stopped(cider)).containsExactly(cider.code(1));
+
+        recall(Body.of("product", cider.product()));
+        assertThat(stopped(cider)).isEqualTo(cider.codes());
+    }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A program that calls the product over HTTP. A path is below /api/v1 unless it begins with a slash. Redirects are not followed. The events of a request are delivered before its reply is returned. */
 public final class ApiClient {
@@ -106,6 +108,11 @@ public final class ApiClient {
     /** Posts a file as it is. */
     public Reply upload(String path, String contentType, byte[] file) {
         return send(request(path).header("Content-Type", contentType).POST(BodyPublishers.ofByteArray(file)));
+    }
+
+    /** Posts it in chunks, without its length. */
+    public Reply stream(String path, String contentType, Supplier<InputStream> file) {
+        return send(request(path).header("Content-Type", contentType).POST(BodyPublishers.ofInputStream(file)));
     }
 
     /** Posts these lines as a CSV file. */

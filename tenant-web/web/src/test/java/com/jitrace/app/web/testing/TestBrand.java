@@ -2,7 +2,9 @@ package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -113,5 +115,29 @@ public final class TestBrand {
         JsonObject before = admin.read("readmodel");
         assertThat(admin.post("readmodel/rebuild", Body.EMPTY).expect(200).object())
                 .isEqualTo(before);
+    }
+
+    /** The GTIN of a new product. */
+    public String gtin(String name) {
+        return APPLICATION
+                .the(Catalogue.class)
+                .find(organisation.id(), product(name))
+                .orElseThrow()
+                .gtin();
+    }
+
+    /** Adopts these serials of a product; they stand for the batch's codes. */
+    public Batch adopted(String gtin, Body form, List<String> serials) {
+        String ref = admin.post("adoptions", form.and("gtin", gtin).and("serials", serials))
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
+        APPLICATION.settleAndPublish();
+        return new Batch(
+                ref,
+                APPLICATION.the(CodeLookup.class).findBatch(ref).orElseThrow().productId(),
+                gtin,
+                serials);
     }
 }

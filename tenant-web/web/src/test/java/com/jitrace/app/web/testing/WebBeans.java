@@ -13,6 +13,7 @@ import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.publicpage.VoucherServlet;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
+import com.jitrace.app.web.publicpage.serial.VendorCodes;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.DescriptionServlet;
@@ -70,6 +71,7 @@ public final class WebBeans implements Extension {
             Idempotency.class,
             ProjectionFilter.class,
             LinkAnswers.class,
+            VendorCodes.class,
             LegalLinks.class,
             BrandDomainFilter.class,
             SupportFilter.class,

@@ -10,6 +10,8 @@ import java.util.List;
  * @param stored events that are new
  * @param moved those of them whose step is certified; it rises while the job runs
  * @param repeated events that were stored before
+ * @param waiting stored events whose goods have not all moved yet; each has a warning
+ * @param onlyStored events that move nothing; each has a warning or counts in a note
  * @param committed whether the chain has the commitment to the stored events
  */
 public record Capture(
@@ -20,9 +22,15 @@ public record Capture(
         int stored,
         int moved,
         int repeated,
+        int waiting,
+        int onlyStored,
         boolean committed,
         List<EventFault> errors,
-        List<EventFault> warnings) {
+        List<EventFault> warnings,
+        List<StoredReason> notes) {
+    /** @param first the reason, with the first event that has it */
+    public record StoredReason(EventFault first, int events) {}
+
     /** The code of the error that another event has the same eventID. */
     public static final String ID_TAKEN = "epcis.id-taken";
 

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /** A capture of EPCIS events has ended; {@code startedBy} is an account. */
-public record CaptureEnded(String capture, boolean success, int stored, int moved, String startedBy)
+public record CaptureEnded(String capture, boolean success, int stored, int moved, int waiting, String startedBy)
         implements DomainEvent {
     public static final String TYPE = "capture.ended";
 

@@ -19,11 +19,17 @@ class CaptureEndings {
 
     void end(CaptureRows rows, String account) {
         Capture capture = rows.read(1);
-        if (capture.running()) {
+        if (rows.isStored()) {
             rows.set("state = 'ENDED', finished_at = ?", clock.millis());
             events.publish(
                     rows.session(),
-                    new CaptureEnded(capture.id(), capture.success(), capture.stored(), capture.moved(), account));
+                    new CaptureEnded(
+                            capture.id(),
+                            capture.success(),
+                            capture.stored(),
+                            capture.moved(),
+                            capture.waiting(),
+                            account));
         }
     }
 }

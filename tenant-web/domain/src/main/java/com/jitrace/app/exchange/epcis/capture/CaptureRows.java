@@ -2,16 +2,24 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.step.EventStep;
 import com.jitrace.app.exchange.epcis.step.StepPlan;
+import com.jitrace.app.exchange.epcis.step.StoredOnly;
 import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.exchange.epcis.store.LongRows;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The rows of one capture, in the caller's session. */
@@ -25,7 +33,7 @@ record CaptureRows(Session session, long number) {
 
     Capture read(int errorsMax) {
         return Sql.of(
-                        "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> '') FROM epcis_capture c WHERE number = ?",
+                        "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> ''), (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED'), events_noted FROM epcis_capture c WHERE number = ?",
                         number)
                 .list(
                         session,
@@ -37,19 +45,78 @@ record CaptureRows(Session session, long number) {
                                 row.getInt(5),
                                 row.getInt(6),
                                 row.getInt(7),
+                                row.getInt(9),
+                                row.getInt(10),
                                 row.getBoolean(8),
                                 faults(true, errorsMax),
-                                faults(false, errorsMax)))
+                                Stream.concat(waits(errorsMax).stream(), faults(false, errorsMax).stream())
+                                        .limit(errorsMax)
+                                        .toList(),
+                                notes()))
                 .getFirst();
     }
 
     private List<EventFault> faults(boolean refuses, int rowsMax) {
         return Sql.of(
-                        "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? ORDER BY place, code LIMIT ?",
+                        "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? AND code NOT LIKE ? ORDER BY place, code LIMIT ?",
                         number,
                         refuses,
+                        StoredOnly.PREFIX + "%",
                         rowsMax)
-                .list(session, row -> new EventFault(row.getInt(1), row.getString(2), row.getString(3)));
+                .list(session, CaptureRows::fault);
+    }
+
+    static EventFault fault(ResultSet row) throws SQLException {
+        return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
+    }
+
+    private List<EventFault> waits(int rowsMax) {
+        return Sql.of(
+                        "SELECT place, code, CONCAT('The event waits. ', detail) FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
+                        number,
+                        rowsMax)
+                .list(session, CaptureRows::fault);
+    }
+
+    private List<Capture.StoredReason> notes() {
+        return Sql.of(
+                        "SELECT MIN(place), code, MIN(detail), COUNT(*) FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
+                        number,
+                        StoredOnly.PREFIX + "%")
+                .list(session, row -> new Capture.StoredReason(fault(row), row.getInt(4)));
+    }
+
+    /** Warnings and notes, by the place of their event. */
+    Map<Integer, List<EventFault>> remarks() {
+        return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
+                .list(session, CaptureRows::fault)
+                .stream()
+                .collect(Collectors.groupingBy(EventFault::event));
+    }
+
+    boolean isStored() {
+        return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE number = ? AND state = 'STORED'", number)
+                        .number(session)
+                > 0;
+    }
+
+    /** @param table of the running capture */
+    Set<Integer> places(String table, String condition) {
+        return Set.copyOf(Sql.of("SELECT place FROM " + table + " WHERE capture = ? AND " + condition, number)
+                .list(session, row -> row.getInt(1)));
+    }
+
+    List<String> keys(List<EventStep> steps) {
+        return Sql.of(
+                        "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND place IN (?)",
+                        number,
+                        steps.stream().map(EventStep::place).toList())
+                .list(session, row -> KeptEvent.key(row.getString(1), row.getBoolean(2)));
+    }
+
+    void markStoredBefore(Collection<Integer> places) {
+        Sql.of("UPDATE epcis_pending SET stored_before = TRUE WHERE capture = ? AND place IN (?)", number, places)
+                .execute(session);
     }
 
     boolean hasErrors() {
@@ -85,11 +152,12 @@ record CaptureRows(Session session, long number) {
     void addSteps(List<StepPlan.Planned> steps) {
         LongRows.insert(
                 session,
-                "INSERT INTO epcis_step (capture, place, wave, step)",
+                "INSERT INTO epcis_step (capture, place, act, wave, step)",
                 steps.stream()
                         .map(one -> List.of(
                                 number,
                                 one.step().place(),
+                                one.step().kind().name(),
                                 one.wave(),
                                 one.step().text()))
                         .toList());
@@ -107,21 +175,61 @@ record CaptureRows(Session session, long number) {
                         .number(session)));
     }
 
+    /** @param steps of one act */
     void setSteps(List<EventStep> steps, String columns, Object... values) {
         Sql.of(
-                        "UPDATE epcis_step SET ? WHERE capture = ? AND place IN (?)",
+                        "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND place IN (?)",
                         Sql.of(columns, values),
                         number,
+                        steps.isEmpty() ? "" : steps.getFirst().kind().name(),
                         steps.stream().map(EventStep::place).toList())
                 .execute(session);
     }
 
     /** Leaves these events out. */
     void refuse(List<EventFault> errors, long now) {
-        note(true, errors, now);
-        if (!errors.isEmpty()) {
-            drop(Sql.of("place IN (?)", errors.stream().map(EventFault::event).toList()));
+        hold(errors.stream().map(EventHold::refused).toList(), now);
+    }
+
+    /** Drops the steps of these events, unless they move a part of their goods. An event that is stored already cannot be refused, and waits for a person. */
+    void hold(List<EventHold> found, long now) {
+        if (found.isEmpty()) {
+            return;
         }
+        Set<Integer> stored = places("epcis_pending", "stored_before");
+        List<EventHold> holds = found.stream()
+                .map(one -> one.refuses() && stored.contains(one.place())
+                        ? new EventHold(one.fault(), EventHold.Cause.PERSON)
+                        : one)
+                .toList();
+        note(
+                true,
+                holds.stream().filter(EventHold::refuses).map(EventHold::fault).toList(),
+                now);
+        LongRows.insert(
+                session,
+                "REPLACE INTO epcis_hold (capture, " + OpenEvents.HOLD_COLUMNS + ")",
+                holds.stream().map(one -> OpenEvents.values(number, one)).toList());
+        Sql.of(
+                        "DELETE FROM epcis_step WHERE capture = ? AND state <> 'DONE' AND place IN (?)",
+                        number,
+                        holds.stream()
+                                .filter(one -> one.rest().isEmpty())
+                                .map(EventHold::place)
+                                .toList())
+                .execute(session);
+    }
+
+    Map<Integer, EventHold> holds() {
+        return Sql.of("SELECT " + OpenEvents.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
+                .list(session, OpenEvents::hold)
+                .stream()
+                .collect(Collectors.toMap(EventHold::place, hold -> hold));
+    }
+
+    void delete() {
+        Sql.of("DELETE FROM epcis_fault WHERE capture = ?", number).execute(session);
+        Sql.of("DELETE FROM epcis_capture WHERE number = ?", number).execute(session);
     }
 
     void warn(List<EventFault> warnings, long now) {
@@ -139,7 +247,7 @@ record CaptureRows(Session session, long number) {
     }
 
     void drop(Sql condition) {
-        for (String table : List.of("epcis_pending", "epcis_step")) {
+        for (String table : List.of("epcis_pending", "epcis_step", "epcis_hold")) {
             Sql.of("DELETE FROM " + table + " WHERE capture = ? AND ?", number, condition)
                     .execute(session);
         }

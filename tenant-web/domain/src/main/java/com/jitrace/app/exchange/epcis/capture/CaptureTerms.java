@@ -21,4 +21,15 @@ class CaptureTerms {
         return new Term(
                 "epcis_fault", List.of("capture", "refuses", "place", "code"), "found_at", "TRUE", KEPT.plusDays(30));
     }
+
+    @Produces
+    Term openEvents() {
+        return new Term("epcis_open", List.of("capture", "place"), "held_at", "TRUE", KEPT.minusDays(1));
+    }
+
+    /** Longer than the chain allows corrections, so that a late declaration is told why it fails. */
+    @Produces
+    Term movements() {
+        return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", KEPT);
+    }
 }

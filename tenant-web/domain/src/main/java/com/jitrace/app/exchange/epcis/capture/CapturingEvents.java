@@ -80,7 +80,8 @@ public class CapturingEvents {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             file.transferFrom(Channels.newChannel(document), 0, DocumentLimits.DOCUMENT_BYTES_MAX + 1L);
-            DocumentLimits.requireSize(file.size());
+            // transferFrom hides a failure after the first bytes, such as that of a body over its limit
+            DocumentLimits.requireSize(file.size() + document.readNBytes(1).length);
             return READERS.work(() -> work.apply(EpcisDocument.read(Channels.newInputStream(file))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -145,7 +146,7 @@ public class CapturingEvents {
      */
     public List<Capture> list(String before, int rowsMax) {
         return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT number FROM epcis_capture WHERE number < ? ORDER BY number DESC LIMIT ?",
+                        "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
                         before.isEmpty()
                                 ? Long.MAX_VALUE
                                 : CaptureRows.of(session, before)

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hibernate.Session;
@@ -25,6 +26,10 @@ final class OpenCapture {
     final boolean allOrNothing;
     final boolean planned;
     final boolean givenUp;
+    final boolean automatic;
+    final long seenHeight;
+    final List<String> awaitedBatches;
+    final long awaitedUntil;
     private int revision;
 
     private OpenCapture(ResultSet row) throws SQLException {
@@ -35,12 +40,16 @@ final class OpenCapture {
         planned = row.getBoolean(5);
         givenUp = row.getInt(6) >= FAILURES_MAX;
         revision = row.getInt(7);
+        automatic = row.getBoolean(8);
+        seenHeight = row.getLong(9);
+        awaitedBatches = row.getString(10).lines().toList();
+        awaitedUntil = row.getLong(11);
     }
 
     /** An organisation's captures are worked on in the order in which they came. */
     static Optional<OpenCapture> oldest(Session session) {
         return Sql.of(
-                        "SELECT number, id, account_id, on_error = 'ROLLBACK', state = 'PLANNED', failures, revision FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE "
+                        "SELECT number, id, account_id, on_error = 'ROLLBACK', state = 'PLANNED', failures, revision, automatic, seen_height, awaited_batches, awaited_until FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE "
                                 + IS_OPEN + " ORDER BY number LIMIT 1")
                 .list(session, OpenCapture::new)
                 .stream()
@@ -57,7 +66,7 @@ final class OpenCapture {
 
     /** Takes the next revision for this transaction, or throws {@link Overtaken}. Call {@link #committed} after the commit. */
     CaptureRows claim(Session session) {
-        if (Sql.of("SELECT revision FROM epcis_capture WHERE number = ? FOR UPDATE", number)
+        if (Sql.of("SELECT COALESCE(MAX(revision), -1) FROM epcis_capture WHERE number = ? FOR UPDATE", number)
                         .number(session)
                 != revision) {
             throw new Overtaken();

@@ -12,15 +12,16 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Takes the oldest capture through its stages: plan, record wave after wave, store. */
 @ApplicationScoped
 class RunningCaptures implements EpcisTask {
+    /** An issue that needs the brand's own key takes longer; the events then wait like any early ones. */
+    private static final Duration ISSUE_WAIT_MAX = Duration.ofSeconds(20);
+
     private final UnitOfWork unitOfWork;
     private final CaptureSenders senders;
     private final PlanningSteps planning;
@@ -72,6 +73,9 @@ class RunningCaptures implements EpcisTask {
 
     private Progress work(OpenCapture capture) {
         if (!capture.planned && !capture.givenUp) {
+            if (unitOfWork.now() < capture.awaitedUntil && !planning.areIssued(capture.awaitedBatches)) {
+                return Progress.WAITS_FOR_CHAIN;
+            }
             plan(capture);
             return Progress.ADVANCED;
         }
@@ -91,48 +95,35 @@ class RunningCaptures implements EpcisTask {
     }
 
     private void plan(OpenCapture capture) {
-        Map<Integer, KeptEvent> events =
-                unitOfWork.inOwnDatabase(session -> capture.rows(session).pending(Sql.of("TRUE")));
-        Map<String, String> hashes = unitOfWork.inOwnDatabase(session -> new EventStore(session)
-                .hashes(events.values().stream().map(KeptEvent::key).toList()));
-        Map<Integer, KeptEvent> fresh = new TreeMap<>();
-        List<Integer> repeated = new ArrayList<>();
-        List<EventFault> errors = new ArrayList<>();
-        events.forEach((place, event) -> {
-            String known = hashes.putIfAbsent(event.key(), event.hash());
-            if (known == null) {
-                fresh.put(place, event);
-            } else if (known.equals(event.hash())) {
-                repeated.add(place);
-            } else {
-                errors.add(new EventFault(
-                        place,
-                        Capture.ID_TAKEN,
-                        "Another event has the eventID " + event.id() + ". Give this one its own."));
-            }
-        });
-        StepPlan plan = planning.plan(fresh, capture.allOrNothing);
-        errors.addAll(plan.errors());
+        ArrivedEvents arrived = unitOfWork.inOwnDatabase(session -> new ArrivedEvents(capture.rows(session)));
+        StepPlan plan = planning.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
+        long now = unitOfWork.now();
         capture.change(unitOfWork, rows -> {
-            rows.addSteps(plan.steps());
-            rows.drop(Sql.of("place IN (?)", repeated));
-            rows.refuse(errors, unitOfWork.now());
-            if (errors.isEmpty() || !capture.allOrNothing) {
-                rows.warn(plan.warnings(), unitOfWork.now());
+            if (plan.adoptedBatches().isEmpty()) {
+                rows.addSteps(plan.steps());
+                rows.drop(Sql.of("place IN (?)", arrived.repeated));
+                rows.markStoredBefore(arrived.waiting);
+                rows.refuse(arrived.errors, now);
+                rows.hold(plan.holds(), now);
+                rows.set(
+                        "state = 'PLANNED', events_repeated = events_repeated + ?, seen_height = ?",
+                        arrived.duplicates(),
+                        arrived.height);
+            } else {
+                // counted like a failure, because a chain that refuses each issue would keep the capture adopting
+                rows.set(
+                        "awaited_batches = ?, awaited_until = ?, failures = failures + 1",
+                        String.join("\n", plan.adoptedBatches()),
+                        now + ISSUE_WAIT_MAX.toMillis());
             }
-            rows.set("state = 'PLANNED', events_repeated = ?", repeated.size());
+            if (!capture.allOrNothing || !rows.hasErrors()) {
+                rows.warn(plan.warnings(), now);
+            }
         });
     }
 
-    /** The chain forgets nothing, so a stopped capture still keeps the events whose steps are certified. */
     private void store(OpenCapture capture, CaptureRows rows, boolean stopped) {
         long now = unitOfWork.now();
-        Map<Integer, KeptEvent> events = rows.pending(
-                stopped
-                        ? Sql.of(
-                                "place IN (SELECT place FROM epcis_step WHERE capture = ? AND state = 'DONE')",
-                                capture.number)
-                        : Sql.of("TRUE"));
         if (capture.givenUp) {
             rows.refuse(
                     List.of(
@@ -142,23 +133,21 @@ class RunningCaptures implements EpcisTask {
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
                     now);
         }
+        CaptureResult result = new CaptureResult(capture, rows, now);
         if (stopped) {
-            rows.warn(
-                    events.keySet().stream()
-                            .map(place -> new EventFault(
-                                    place,
-                                    "epcis.not-rolled-back",
-                                    "Its step was certified before the error showed, so this event stays."))
-                            .toList(),
-                    now);
+            result.rollBack();
         }
-        rows.drop(Sql.of("TRUE"));
-        rows.set("state = 'STORED', events_stored = ?", events.size());
-        if (events.isEmpty()) {
+        List<KeptEvent> fresh = result.write();
+        if (capture.automatic) {
+            rows.delete();
+        } else if (fresh.isEmpty()) {
             endings.end(rows, capture.account);
-            return;
+        } else {
+            append(capture, rows, fresh, now);
         }
-        List<KeptEvent> all = List.copyOf(events.values());
+    }
+
+    private void append(OpenCapture capture, CaptureRows rows, List<KeptEvent> all, long now) {
         long first = new EventStore(rows.session())
                 .append(
                         all.stream()

@@ -14,6 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Records a wave of steps, each group in one transaction with the mark that it is sent, and finds out what the chain made of it. */
@@ -57,15 +58,15 @@ class SendingWaves {
         // no marker is needed: what the use cases write before their submissions can be repeated
         try (LateCommit late = databases.commitLate(unitOfWork.user().organisation(), session -> {})) {
             RecordingSteps.Attempt attempt = recording.record(group);
-            if (attempt.submissions().isEmpty() && attempt.faults().isEmpty()) {
+            if (attempt.submissions().isEmpty() && attempt.holds().isEmpty()) {
                 throw new IllegalStateException("event " + group.getFirst().place() + " of " + capture.id
                         + " was neither recorded nor refused");
             }
             late.commit(session -> {
                 CaptureRows rows = capture.claim(session);
-                rows.refuse(attempt.faults(), unitOfWork.now());
+                rows.hold(attempt.holds(), unitOfWork.now());
                 rows.warn(attempt.warnings(), unitOfWork.now());
-                if (attempt.faults().isEmpty()) {
+                if (attempt.holds().isEmpty()) {
                     rows.setSteps(group, "state = 'SENT', tries = tries + 1, sending = ?", capture.revision());
                     Sql.insert(
                             session,
@@ -77,7 +78,7 @@ class SendingWaves {
                 }
             });
             capture.committed();
-            return attempt.faults().isEmpty();
+            return attempt.holds().isEmpty();
         }
     }
 
@@ -116,16 +117,18 @@ class SendingWaves {
                 .orElse("");
         List<EventStep> done = refusal.isEmpty() ? steps : recording.movedBy(steps, List.copyOf(entries.keySet()));
         capture.change(unitOfWork, rows -> {
-            String soleEvent = steps.size() == 1 && submissions.size() == 1
-                    ? rows.pending(Sql.of("place = ?", steps.getFirst().place()))
-                            .values()
-                            .iterator()
-                            .next()
-                            .key()
-                    : "";
-            new CapturedEntries(rows.session(), outbox).settle(submissions, entries, soleEvent);
+            List<String> keys = rows.keys(done);
+            boolean sole = steps.size() == 1 && keys.size() == 1 && submissions.size() == 1;
+            CapturedEntries captured = new CapturedEntries(rows.session(), outbox);
+            captured.settle(submissions, entries, sole ? keys.getFirst() : "");
+            captured.share(sole ? List.of() : keys, submissions, unitOfWork.now());
             rows.setSteps(done, "state = 'DONE'");
-            rows.set("events_moved = events_moved + ?", done.size());
+            Set<Integer> unfinished = rows.places("epcis_step", "state = 'OPEN'");
+            rows.set(
+                    "events_moved = events_moved + ?",
+                    done.stream()
+                            .filter(step -> !unfinished.contains(step.place()))
+                            .count());
             if (!refusal.isEmpty()) {
                 retry(rows, isSent, done, refusal);
             }

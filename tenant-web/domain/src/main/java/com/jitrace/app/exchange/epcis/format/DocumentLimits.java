@@ -13,6 +13,9 @@ public final class DocumentLimits extends FilterInputStream {
     public static final int DEPTH_MAX = 32;
     static final int IDENTIFIERS_MAX = 100_000;
 
+    /** So many of each event are not counted, so that a document within its size is not refused for the standard's own namespaces. */
+    private static final int USUAL_NAMESPACE_CHARACTERS = 256;
+
     private long bytes;
     private long eventStart;
     private int values;
@@ -60,7 +63,7 @@ public final class DocumentLimits extends FilterInputStream {
     }
 
     void keep(int characters) {
-        keptCharacters += characters;
+        keptCharacters += characters - USUAL_NAMESPACE_CHARACTERS;
         require(keptCharacters, DOCUMENT_BYTES_MAX, "characters of events, each counted with its namespaces,");
     }
 

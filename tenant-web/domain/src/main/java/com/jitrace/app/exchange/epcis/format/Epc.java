@@ -2,6 +2,7 @@ package com.jitrace.app.exchange.epcis.format;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +21,37 @@ public final class Epc {
 
     private static final int GTIN_DIGITS = 14;
 
+    /** The first version of GS1 Digital Link had these words for application identifiers. */
+    private static final Map<String, String> SHORT_NAMES = Map.ofEntries(
+            Map.entry("gtin", "01"),
+            Map.entry("itip", "8006"),
+            Map.entry("cpid", "8010"),
+            Map.entry("gln", "414"),
+            Map.entry("party", "417"),
+            Map.entry("gsrnp", "8017"),
+            Map.entry("gsrn", "8018"),
+            Map.entry("gcn", "255"),
+            Map.entry("sscc", "00"),
+            Map.entry("gdti", "253"),
+            Map.entry("ginc", "401"),
+            Map.entry("gsin", "402"),
+            Map.entry("grai", "8003"),
+            Map.entry("giai", "8004"),
+            Map.entry("cpv", "22"),
+            Map.entry("lot", "10"),
+            Map.entry("ser", "21"));
+
+    static final Pattern SHORT_NAME = Pattern.compile("/(" + String.join("|", SHORT_NAMES.keySet()) + ")/");
+
     private Epc() {}
+
+    /** What is no Digital Link with short names stays as it is. */
+    static String withNumericKeys(String uri) {
+        String numeric = uri.startsWith("http")
+                ? SHORT_NAME.matcher(uri).replaceAll(name -> "/" + SHORT_NAMES.get(name.group(1)) + "/")
+                : uri;
+        return !numeric.equals(uri) && LINK.matcher(numeric).matches() ? numeric : uri;
+    }
 
     /** What is no GS1 identifier stays as it is. */
     public static String canonical(String uri) {

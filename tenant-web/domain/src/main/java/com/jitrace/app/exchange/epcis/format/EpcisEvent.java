@@ -146,4 +146,17 @@ public record EpcisEvent(JsonObject json) {
                 .toInstant()
                 .toEpochMilli();
     }
+
+    /** The identifiers in these fields, canonical and each once. */
+    public List<String> epcs(List<String> fields) {
+        return fields.stream()
+                .flatMap(field -> texts(field).stream())
+                .map(Epc::canonical)
+                .distinct()
+                .toList();
+    }
+
+    public boolean isAggregation() {
+        return json.getString("type").equals("AggregationEvent");
+    }
 }

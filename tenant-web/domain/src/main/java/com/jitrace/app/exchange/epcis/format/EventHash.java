@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -58,8 +59,10 @@ public final class EventHash {
             Pattern.compile("[+-]?(\\d{1,100}(\\.\\d{0,100})?|\\.\\d{1,100})([eE][+-]?\\d{1,2})?");
 
     private final Namespaces namespaces;
+    private final UnaryOperator<String> links;
 
-    private EventHash(Namespaces namespaces) {
+    private EventHash(Namespaces namespaces, UnaryOperator<String> links) {
+        this.links = links;
         this.namespaces = namespaces;
     }
 
@@ -83,14 +86,23 @@ public final class EventHash {
         return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
     }
 
+    /** As release ca2e72b4 computed it, whose stored events must still be recognised. */
+    static String earlier(EpcisEvent event) {
+        return sha256(preHash(event, new EventHash(event.namespaces(), Epc::canonical)));
+    }
+
     static String preHash(EpcisEvent event) {
-        EventHash hash = new EventHash(event.namespaces());
+        return preHash(
+                event, new EventHash(Namespaces.asDeclared(event), link -> Epc.canonical(Epc.withNumericKeys(link))));
+    }
+
+    private static String preHash(EpcisEvent event, EventHash hash) {
         JsonObject json = event.json();
-        return "eventType=" + json.getString("type") + standard("", json) + hash.sorted(json, "ilmd"::equals)
+        return "eventType=" + json.getString("type") + hash.standard("", json) + hash.sorted(json, "ilmd"::equals)
                 + hash.extensions("", json);
     }
 
-    private static String standard(String around, JsonObject object) {
+    private String standard(String around, JsonObject object) {
         StringBuilder all = new StringBuilder();
         for (String field : ORDER.getOrDefault(around, List.of())) {
             if (object.containsKey(field)) {
@@ -117,7 +129,7 @@ public final class EventHash {
         return content.isEmpty() ? "" : name + content;
     }
 
-    private static String standardValue(String around, String field, String text) {
+    private String standardValue(String around, String field, String text) {
         return TIMES.contains(field)
                 ? "=" + UTC.format(Instant.ofEpochMilli(EpcisEvent.millis(text)))
                 : value(Vocabulary.of(around, field)
@@ -125,13 +137,13 @@ public final class EventHash {
                         .orElse(text));
     }
 
-    private static String value(String written) {
+    private String value(String written) {
         String text = written.strip();
         return named(
                 "=",
                 number(text)
                         .map(number -> number.stripTrailingZeros().toPlainString())
-                        .orElseGet(() -> Epc.canonical(Vocabulary.webForm(text))));
+                        .orElseGet(() -> links.apply(Vocabulary.webForm(text))));
     }
 
     /** Those inside standard fields, behind the names of these fields, and then the object's own. */

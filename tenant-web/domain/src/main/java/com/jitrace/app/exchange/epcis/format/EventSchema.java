@@ -93,4 +93,8 @@ final class EventSchema {
                 .map(String::strip)
                 .collect(Collectors.joining("; "));
     }
+
+    static boolean isField(String name) {
+        return TREE.getJsonObject("properties").containsKey(name);
+    }
 }

@@ -160,7 +160,8 @@ final class JsonDocumentReader {
     }
 
     private String value(JsonParser.Event start, String path, int depth) {
-        limits.value(depth);
+        limits.value(
+                start == JsonParser.Event.START_OBJECT || start == JsonParser.Event.START_ARRAY ? depth : depth - 1);
         return switch (start) {
             case START_OBJECT -> {
                 Members inner = object(start, path, depth);

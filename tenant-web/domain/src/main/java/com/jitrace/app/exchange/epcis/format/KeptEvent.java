@@ -1,5 +1,7 @@
 package com.jitrace.app.exchange.epcis.format;
 
+import java.util.Optional;
+
 /**
  * An event of valid form.
  *
@@ -24,5 +26,15 @@ public record KeptEvent(String text, String id, String hash, boolean declaresErr
 
     public static String key(String id, boolean declaresError) {
         return EventHash.sha256(declaresError + " " + id);
+    }
+
+    /** The event as it would have been stored with its {@linkplain EventHash#earlier earlier hash}, if that can differ. */
+    public Optional<KeptEvent> withEarlierHash() {
+        return text.contains(Namespaces.MASTER_DATA + ":\"")
+                        || Epc.SHORT_NAME.matcher(text).find()
+                ? Optional.of(EventHash.earlier(event()))
+                        .map(other -> new KeptEvent(
+                                text, id.equals(EventHash.id(hash)) ? EventHash.id(other) : id, other, declaresError))
+                : Optional.empty();
     }
 }

@@ -30,14 +30,21 @@ public record Namespaces(Map<String, String> byPrefix, boolean hasRemoteContext)
             "http://purl.org/dc/terms/");
     private static final Pattern WHOLE_URI = Pattern.compile("((?:https?|urn):.*[/#:])([^/#:]+)");
 
+    /** GS1 writes the namespace of master data with and without a last colon; both mean the same. */
     static Namespaces of(EpcisEvent event) {
+        Namespaces declared = asDeclared(event);
+        declared.byPrefix.replaceAll((prefix, uri) -> uri.equals(MASTER_DATA + ":") ? MASTER_DATA : uri);
+        return declared;
+    }
+
+    static Namespaces asDeclared(EpcisEvent event) {
         Map<String, String> all = new HashMap<>(STANDARD);
         event.objects("@context")
                 .forEach(context -> context.forEach((prefix, value) -> {
                     String uri =
                             value instanceof JsonObject term ? term.getString("@id", "") : EpcisEvent.textOf(value);
                     if (!uri.isEmpty()) {
-                        all.put(prefix, uri.equals(MASTER_DATA + ":") ? MASTER_DATA : uri);
+                        all.put(prefix, uri);
                     }
                 }));
         return new Namespaces(all, namesRemoteContext(event));

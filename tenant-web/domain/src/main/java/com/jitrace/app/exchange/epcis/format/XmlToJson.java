@@ -55,6 +55,7 @@ final class XmlToJson {
     private static final Set<String> NUMBERS =
             Set.of("quantity", "value", "minValue", "maxValue", "meanValue", "sDev", "percRank", "percValue");
     private static final Set<String> WRAPPERS = Set.of("extension", "baseExtension");
+    private static final String VERSION_1 = "urn:epcglobal:epcis:xsd:1";
 
     /** Making a parser costs more than reading an event. */
     private static final Queue<DocumentBuilder> SPARE_PARSERS = new ArrayBlockingQueue<>(4);
@@ -102,7 +103,10 @@ final class XmlToJson {
 
     private Map<String, Object> fields(Node element, boolean standard) {
         Map<String, List<Object>> all = new LinkedHashMap<>();
-        for (Node child : children(element, standard)) {
+        for (Node written : children(element, standard)) {
+            Node child = standard && isOfLaterVersion(written)
+                    ? written.getOwnerDocument().renameNode(written, VERSION_1, "epcis1:" + written.getLocalName())
+                    : written;
             boolean known = standard && child.getNamespaceURI() == null;
             String mark = !standard && child.getNodeType() == Node.ATTRIBUTE_NODE ? "@" : "";
             if (!(known
@@ -116,6 +120,14 @@ final class XmlToJson {
         all.forEach((key, values) ->
                 fields.put(key, values.size() > 1 || REPEATED.contains(key) ? values : values.getFirst()));
         return fields;
+    }
+
+    /** Version 1.2 allows any element without a namespace in its innermost wrappers. In JSON it needs one. */
+    private static boolean isOfLaterVersion(Node node) {
+        return node instanceof Element
+                && node.getNamespaceURI() == null
+                && WRAPPERS.contains(node.getParentNode().getLocalName())
+                && !EventSchema.isField(node.getLocalName());
     }
 
     /** Attributes and elements, without the wrappers of version 1.2. */

@@ -4,12 +4,12 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.store.CapturedEntries;
 import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
-import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -18,15 +18,18 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Makes events of an organisation's records when somebody asks for events, so that those who never do pay nothing. */
@@ -108,6 +111,7 @@ public class FollowingRecords implements EpcisTask {
                 organisations.parties(organisation).stream().map(Party::id).collect(Collectors.toSet());
         Portion portion = unitOfWork.inDatabaseOf(organisation, session -> read(session, own, after));
         Map<String, RevealedCodes> revealed = reveal(organisation, portion);
+        portion.entries().forEach(entry -> addSerials(entry, revealed));
         List<EventStore.NewEvent> events = portion.entries().stream()
                 .map(entry -> new EventStore.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
                 .toList();
@@ -133,6 +137,21 @@ public class FollowingRecords implements EpcisTask {
                         .open(reader, CodePurpose.EVENTS, ref, count)
                         .ifPresent(codes -> revealed.put(ref, codes)));
         return revealed;
+    }
+
+    private void addSerials(RecordedEntry entry, Map<String, RevealedCodes> revealed) {
+        entry.serials()
+                .forEach(range -> Optional.ofNullable(revealed.get(range.ref()))
+                        .filter(RevealedCodes::isAdopted)
+                        .ifPresent(codes -> entry.adoptedEpcs.putAll(unitOfWork.readDatabaseOf(
+                                codes.batch().brand(),
+                                session -> IntStream.rangeClosed(range.first(), range.last())
+                                        .boxed()
+                                        .collect(Collectors.toMap(
+                                                index -> new ItemName(range.ref(), index),
+                                                index -> codes.serial(session, index)
+                                                        .orElseThrow()
+                                                        .uri(Epc.HOST)))))));
     }
 
     private static List<Long> leaves(Session session, long after) {
@@ -161,9 +180,11 @@ public class FollowingRecords implements EpcisTask {
 
     /** The log indices of the entries that name the item with this canonical link, if it was issued here. */
     public List<String> entriesOf(OrganisationId organisation, String link) {
-        return Code.read(Epc.part(link, "21"))
+        return codeLookup
+                .read(organisation, link)
                 .flatMap(codeLookup::locate)
-                .filter(item -> item.gtin().value().equals(Epc.part(link, "01")))
+                .filter(item -> link.startsWith(PrintedSerial.URN)
+                        || item.gtin().value().equals(Epc.part(link, "01")))
                 .map(item -> unitOfWork.readDatabaseOf(
                         organisation,
                         Sql.of(

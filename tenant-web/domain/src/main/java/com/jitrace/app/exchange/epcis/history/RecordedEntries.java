@@ -2,10 +2,12 @@ package com.jitrace.app.exchange.epcis.history;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.despatch.DespatchRows;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
@@ -293,7 +295,13 @@ record RecordedEntries(Session session, Set<String> own, Set<String> captured) {
     }
 
     private String unit(String id) {
-        return link("SELECT CONCAT('/00/', sscc) FROM unit_label WHERE unit_id = ?", "unit", id);
+        return Sql.of("SELECT sscc FROM unit_label WHERE unit_id = ?", id)
+                .first(session, row -> row.getString(1))
+                .map(number -> LabelText.printed(number)
+                        .filter(PrintedSerial::hasGtin)
+                        .map(serial -> serial.uri(Epc.HOST))
+                        .orElse(Epc.HOST + "/00/" + number))
+                .orElse("urn:jitrace:unit:" + id);
     }
 
     private String link(String query, String kind, String id) {

@@ -10,10 +10,12 @@ import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.chain.entry.ItemName;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,7 @@ final class RecordedEntry {
     record Head(long leaf, String act, long at, String author, String region) {}
 
     final Head head;
+    final Map<ItemName, String> adoptedEpcs = new HashMap<>();
     final List<Selection.Range> items = new ArrayList<>();
     final Set<String> units = new LinkedHashSet<>();
     /** By class; 0 stands for all of it. */
@@ -171,8 +174,9 @@ final class RecordedEntry {
     private String epc(Map<String, RevealedCodes> revealed, String ref, int index) {
         return Optional.ofNullable(revealed.get(ref))
                 .filter(codes -> showsSerials)
-                .map(codes ->
-                        product(codes.batch()) + "/21/" + codes.code(index).value())
+                .map(codes -> codes.isAdopted()
+                        ? adoptedEpcs.get(new ItemName(ref, index))
+                        : product(codes.batch()) + "/21/" + codes.code(index).value())
                 .orElse("urn:jitrace:item:" + ref + ":" + index);
     }
 

@@ -71,7 +71,8 @@ public class NamingQueries {
             if (Sql.of("SELECT COUNT(*) FROM epcis_subscription WHERE query_name = ?", known)
                             .number(session)
                     > 0) {
-                throw new EpcisProblem(EpcisProblem.Kind.EXISTS, "The query has subscriptions. Delete them first.");
+                throw new EpcisProblem(
+                        EpcisProblem.Kind.EXISTS, "The query has subscriptions. Ask an administrator to delete it.");
             }
             return true;
         });

@@ -23,7 +23,7 @@ final class DocumentUnits {
         }
     }
 
-    /** Mapping an event reads its units up to four times. Refused and only noted events count too, or they could keep the thread for hours. */
+    /** Mapping an event reads its units up to five times. Refused and only noted events count too, or they could keep the thread for hours. */
     private static final long READ_ITEMS_MAX = 6L * StepPlan.ITEM_STEPS_MAX;
 
     private long readItems;

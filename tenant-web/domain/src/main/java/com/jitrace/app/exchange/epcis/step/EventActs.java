@@ -12,7 +12,14 @@ final class EventActs {
 
     static Optional<Act> of(EpcisEvent event) {
         return switch (event.word("type") + " " + event.word("action")) {
-            case "AggregationEvent ADD" -> Optional.of(Act.PACK);
+            case "AggregationEvent ADD" ->
+                Optional.of(
+                        event.word("bizStep").equals("shipping")
+                                        && !event.values("destinationList").isEmpty()
+                                ? Act.SHIP
+                                : Act.PACK);
+            case "AggregationEvent OBSERVE" ->
+                ofBizStep(event).filter(Set.of(Act.SHIP, Act.RECEIVE, Act.RETURN, Act.CORRECT)::contains);
             case "AggregationEvent DELETE" -> Optional.of(Act.UNPACK);
             case "AssociationEvent ADD" -> Optional.of(Act.ASSEMBLE);
             case "AssociationEvent DELETE" -> Optional.of(Act.DISASSEMBLE);
@@ -30,6 +37,9 @@ final class EventActs {
             case "receiving" -> Optional.of(disposition.equals("returned") ? Act.RETURN : Act.RECEIVE);
             case "retail_selling", "dispensing" ->
                 disposition.equals("partially_dispensed") ? Optional.empty() : Optional.of(Act.SELL);
+            case "void_shipping" -> Optional.of(Act.CORRECT);
+            case "decommissioning", "sampling" ->
+                Optional.of(disposition.equals("destroyed") ? Act.DESTROY : Act.CANCEL);
             case "destroying" -> Optional.of(Act.DESTROY);
             default -> event.packStep().isEmpty() ? Optional.empty() : Optional.of(Act.OBSERVE);
         };

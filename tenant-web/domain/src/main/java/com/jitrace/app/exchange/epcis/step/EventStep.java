@@ -28,10 +28,12 @@ import java.util.stream.Stream;
  * @param place of the event in its document
  * @param codes of the items that it names
  * @param units that it names, by SSCC or id
- * @param other the addressee, the parent, the lot, the pack's step, the submission to correct, or ""
+ * @param other the addressee, the parent, the lot, the pack's step, or ""; for a correction its submission, those {@link #AMONG} which it is, or "" for
+ *     the last shipment
  * @param at when it happened, milliseconds since 1970
  * @param expires the day on which a released lot expires, or ""
  * @param values of packs' fields, by {@code pack.attribute}
+ * @param lenient whether a refusal lets it wait for a person
  */
 public record EventStep(
         int place,
@@ -43,7 +45,11 @@ public record EventStep(
         long at,
         DespatchAdvice advice,
         String expires,
-        Map<String, String> values) {
+        Map<String, String> values,
+        boolean lenient) {
+    /** Begins the submissions among which a correction takes back only its own goods. */
+    static final String AMONG = "among ";
+
     public String text() {
         JsonObjectBuilder named = JsonFactory.object();
         values.forEach(named::add);
@@ -56,7 +62,8 @@ public record EventStep(
                 .add("region", where.map(PlaceInput::region).orElse(""))
                 .add("city", where.map(PlaceInput::city).orElse(""))
                 .add("at", at)
-                .add("order", advice.order())
+                .add("order", String.join("\n", advice.orders()))
+                .add("lenient", lenient)
                 .add("despatch", advice.despatch())
                 .add("expires", expires)
                 .add("values", named)
@@ -76,9 +83,10 @@ public record EventStep(
                 json.getString("other"),
                 PlaceInput.read(json.getString("region"), json.getString("city")),
                 json.getJsonNumber("at").longValue(),
-                DespatchAdvice.of(json.getString("order"), json.getString("despatch")),
+                DespatchAdvice.ofOrders(json.getString("order").lines().toList(), json.getString("despatch")),
                 json.getString("expires"),
-                values.keySet().stream().collect(Collectors.toMap(name -> name, values::getString)));
+                values.keySet().stream().collect(Collectors.toMap(name -> name, values::getString)),
+                json.getBoolean("lenient", false));
     }
 
     Action action() {
@@ -94,6 +102,7 @@ public record EventStep(
                                 Optional.empty()));
             case SHIP -> new Action.Ship(other, advice);
             case RECEIVE -> new Action.Receive();
+            case CANCEL -> new Action.Cancel();
             case SELL -> new Action.Sell();
             case RETURN -> new Action.Return();
             case PACK -> Action.Pack.into(other);

@@ -1,100 +1,150 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.exchange.epcis.store.CapturedEntries;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the steps of a document's events for the signed-in user; records nothing. */
+/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission. */
 @ApplicationScoped
 public class PlanningSteps {
     private final UnitOfWork unitOfWork;
     private final MappingContexts contexts;
     private final RecordingSteps recording;
+    private final AdoptingEventSerials adopting;
 
     @Inject
-    PlanningSteps(UnitOfWork unitOfWork, MappingContexts contexts, RecordingSteps recording) {
+    PlanningSteps(
+            UnitOfWork unitOfWork, MappingContexts contexts, RecordingSteps recording, AdoptingEventSerials adopting) {
         this.unitOfWork = unitOfWork;
         this.contexts = contexts;
         this.recording = recording;
+        this.adopting = adopting;
     }
 
     /**
      * @param events by their place in the document
      * @param allOrNothing whether the rules are asked about all steps in advance
      */
-    public StepPlan plan(Map<Integer, KeptEvent> events, boolean allOrNothing) {
-        OrganisationId self = unitOfWork.user().organisation();
+    public StepPlan plan(Map<Integer, KeptEvent> events, Backlog backlog, boolean allOrNothing) {
+        Set<String> declaredWrong = Stream.concat(
+                        backlog.declaredWrong().stream(),
+                        events.values().stream()
+                                .filter(KeptEvent::declaresError)
+                                .map(KeptEvent::id))
+                .collect(Collectors.toSet());
+        // each event is read twice, so that only one tree is in memory
+        DocumentOutline outline = new DocumentOutline();
+        events.forEach((place, event) -> outline.add(place, event.event(), !declaredWrong.contains(event.id())));
         StepPlan plan = new StepPlan(allOrNothing);
-        EventMapping.Context context = contexts.open(self, plan, unitOfWork.now());
-        Set<String> declaredWrong = new HashSet<>();
-        events.forEach((place, event) -> {
+        MappingContext context = contexts.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
+        context.goods().unfilled.addAll(backlog.unfilledUnits());
+        adopting.adopt(events, outline, context);
+        if (!plan.adoptedBatches().isEmpty()) {
+            return plan;
+        }
+        // later events are taken back first
+        new TreeMap<>(events).descendingMap().forEach((place, event) -> {
             if (event.declaresError()) {
-                declaredWrong.add(event.id());
-                declare(place, event, context);
+                declare(
+                        new EventMapping(place, event.event(), context, Optional.empty()),
+                        KeptEvent.key(event.id(), false),
+                        backlog);
+            } else if (declaredWrong.contains(event.id())) {
+                plan.warnings().add(StoredOnly.DECLARED_WRONG.of(place));
             }
         });
-        // EPCIS gives the order in a document no meaning; each event is read twice, so that only one tree is in memory
-        events.entrySet().stream()
-                .filter(one -> !declaredWrong.contains(one.getValue().id()))
-                .map(one -> Map.entry(one.getValue().event().time(), one))
-                .sorted(Map.Entry.comparingByKey())
-                .map(Map.Entry::getValue)
-                .forEachOrdered(
-                        one -> new EventMapping(one.getKey(), one.getValue().event(), context).map());
+        for (int place : outline.placesByTime()) {
+            KeptEvent event = Objects.requireNonNull(events.get(place));
+            new EventMapping(
+                            place,
+                            event.event(),
+                            context,
+                            Optional.ofNullable(backlog.rests().get(event.key())))
+                    .map();
+        }
         if (allOrNothing) {
             checkAll(plan);
         }
         return plan;
     }
 
-    /** Leaves out the faults that only follow from that of an earlier event. */
+    /** Whether the serials of these {@linkplain StepPlan#adoptedBatches batches} are found now. */
+    public boolean areIssued(List<String> batches) {
+        return batches.stream().allMatch(adopting::isIssued);
+    }
+
+    /** A fault that only follows from an earlier event is no error: its event waits for that one. */
     private void checkAll(StepPlan plan) {
-        Map<Integer, EventFault> faults = recording.check(plan.steps());
-        Set<Integer> failed =
-                plan.errors().stream().map(EventFault::event).collect(Collectors.toCollection(HashSet::new));
+        Map<Integer, EventHold> found = recording.check(plan.steps());
+        Set<Integer> held = plan.holds().stream()
+                .filter(hold -> hold.rest().isEmpty())
+                .map(EventHold::place)
+                .collect(Collectors.toCollection(HashSet::new));
         for (StepPlan.Planned one : plan.steps()) {
-            int place = one.step().place();
-            if (faults.containsKey(place)
-                    && failed.add(place)
-                    && one.after().stream().noneMatch(failed::contains)) {
-                plan.errors().add(faults.get(place));
+            EventHold hold = found.get(one.step().place());
+            if (hold != null && held.add(hold.place())) {
+                plan.hold(
+                        hold.refuses() && one.after().stream().anyMatch(held::contains)
+                                ? new EventHold(hold.fault(), EventHold.Cause.EARLIER_EVENT)
+                                : hold);
             }
         }
     }
 
-    private void declare(int place, KeptEvent declaration, EventMapping.Context context) {
-        StepPlan plan = context.plan();
-        Optional<EventStep> correction = unitOfWork
-                .readDatabaseOf(
-                        unitOfWork.user().organisation(),
-                        Sql.of(
-                                "SELECT outbox_id FROM epcis_entry WHERE sole_event = ? LIMIT 1",
-                                KeptEvent.key(declaration.id(), false))::texts)
-                .stream()
-                .findFirst()
-                .map(new EventMapping(place, declaration.event(), context)::correction);
-        List<EventFault> against = correction.map(recording::checkAlone).orElse(List.of());
-        if (correction.isPresent() && against.isEmpty()) {
-            plan.correct(correction.get());
+    /** @param key of the event that is declared wrong */
+    private void declare(EventMapping mapping, String key, Backlog backlog) {
+        MappingContext context = mapping.context();
+        Optional<String> alone =
+                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntries.soleSubmission(session, key));
+        Optional<String> shared =
+                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntries.sharedSubmissions(session, key));
+        Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
+        if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
+            mapping.note(StoredOnly.DECLARED_WRONG);
+        } else if (alone.isEmpty() && shared.isEmpty()) {
+            mapping.warn(
+                    "epcis.not-corrected",
+                    "The declaration is only noted, because no recent record came from its event.");
+        } else if (kind == Act.PACK || kind == Act.UNPACK) {
+            mapping.mapAs(kind == Act.PACK ? Act.UNPACK : Act.PACK, "");
+        } else if (shared.isPresent()) {
+            mapping.mapAs(Act.CORRECT, EventStep.AMONG + shared.get());
         } else {
-            plan.warnings()
-                    .add(new EventFault(
-                            place,
-                            "epcis.not-corrected",
-                            "The declaration is only noted. "
-                                    + (against.isEmpty()
-                                            ? "If the event moved goods, correct that record in the console."
-                                            : against.getFirst().detail())));
+            correctWhole(mapping, alone.orElseThrow());
         }
+    }
+
+    /** It needs none of the goods, so it also works for a case that its sale has emptied. */
+    private static void correctWhole(EventMapping mapping, String submission) {
+        MappingContext context = mapping.context();
+        DocumentUnits.Contents named =
+                new EventGoods(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
+        context.plan()
+                .correct(new EventStep(
+                        mapping.place(),
+                        Act.CORRECT,
+                        named.items().stream().map(item -> item.code().value()).toList(),
+                        List.copyOf(named.units()),
+                        submission,
+                        context.place(mapping.event(), named.items()),
+                        context.now(),
+                        DespatchAdvice.NONE,
+                        "",
+                        Map.of(),
+                        true));
     }
 }

@@ -8,7 +8,9 @@ import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.EventTime;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -17,6 +19,7 @@ import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,13 +46,13 @@ public class RecordingSteps {
     private static final long JOINED_WITHIN_MILLIS = 60_000;
 
     /**
-     * Either all steps of a group are in these submissions, or none is recorded and some have a fault.
+     * Either all steps of a group are in these submissions, or none is recorded and some are held.
      *
      * @param warnings of packs
      */
-    public record Attempt(List<Long> submissions, List<EventFault> faults, List<EventFault> warnings) {
-        static Attempt refused(List<EventFault> faults) {
-            return new Attempt(List.of(), faults, List.of());
+    public record Attempt(List<Long> submissions, List<EventHold> holds, List<EventFault> warnings) {
+        static Attempt refused(List<EventHold> holds) {
+            return new Attempt(List.of(), holds, List.of());
         }
     }
 
@@ -55,13 +60,16 @@ public class RecordingSteps {
     private final RecordingMovements movements;
     private final AssemblingItems assembling;
     private final VisibleCodes visibleCodes;
+    private final ReadModel model;
 
     @Inject
     RecordingSteps(
             UnitOfWork unitOfWork,
             RecordingMovements movements,
             AssemblingItems assembling,
-            VisibleCodes visibleCodes) {
+            VisibleCodes visibleCodes,
+            ReadModel model) {
+        this.model = model;
         this.unitOfWork = unitOfWork;
         this.movements = movements;
         this.assembling = assembling;
@@ -85,39 +93,76 @@ public class RecordingSteps {
         return MovementRoles.allow(unitOfWork, step.kind());
     }
 
-    private static EventFault notAllowed(EventStep step) {
-        return new EventFault(
-                step.place(),
-                "epcis.not-allowed",
-                "Your account may not record the step '" + step.kind().written() + "'.");
+    private static EventHold notAllowed(EventStep step) {
+        return new EventHold(
+                new EventFault(
+                        step.place(),
+                        "epcis.not-allowed",
+                        "Your account may not record the step '" + step.kind().written() + "'."),
+                otherwise(step));
     }
 
-    /** Checks all steps of a document as one list; the faults by the place of their event. */
-    Map<Integer, EventFault> check(List<StepPlan.Planned> document) {
+    private static EventHold.Cause otherwise(EventStep step) {
+        return step.lenient() ? EventHold.Cause.PERSON : EventHold.Cause.REFUSED;
+    }
+
+    private EventHold hold(EventStep step, Refusal refusal) {
+        return isEarly(refusal)
+                ? new EventHold(
+                        step.fault(refusal),
+                        EventHold.Cause.EARLIER_EVENT,
+                        step.kind() == Act.PACK ? step.other() : "",
+                        List.of())
+                : new EventHold(step.fault(refusal), otherwise(step));
+    }
+
+    /** Goods that the sender has had and given away are not waited for: the event would move them when they come back. */
+    private boolean isEarly(Refusal refusal) {
+        return refusal.blocked()
+                .map(blocked -> switch (blocked.why()) {
+                    case NOT_RELEASED, NOT_SENT, TO_RECEIVE -> true;
+                    case NOT_HELD ->
+                        blocked.goods().isItems()
+                                && unitOfWork
+                                        .readDatabaseOf(
+                                                unitOfWork.user().organisation(),
+                                                session -> model.state(
+                                                        session,
+                                                        blocked.goods().ref(),
+                                                        blocked.goods().first()))
+                                        .status()
+                                        .isEmpty();
+                    default -> false;
+                })
+                .orElseGet(() ->
+                        Set.of("capture.unknown-unit", CorrectGoods.NO_SHIPMENT).contains(refusal.code()));
+    }
+
+    /** Checks all steps of a document as one list; the holds by the place of their event. */
+    Map<Integer, EventHold> check(List<StepPlan.Planned> document) {
+        Map<Act, Boolean> acts = new EnumMap<>(Act.class);
+        Predicate<EventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
         List<EventStep> allowed = document.stream()
                 .sorted(Comparator.comparingInt(StepPlan.Planned::wave)
                         .thenComparing(one -> one.step().kind()))
                 .map(StepPlan.Planned::step)
-                .filter(this::isAllowed)
+                .filter(isAllowed)
                 .toList();
         return Stream.concat(
                         document.stream()
-                                .filter(one -> !isAllowed(one.step())
+                                .filter(one -> !isAllowed.test(one.step())
                                         || (one.wave() == 0 && one.step().kind() == Act.ASSEMBLE))
-                                .flatMap(one -> checkAlone(one.step()).stream()),
+                                .flatMap(one -> isAllowed.test(one.step())
+                                        ? againstAssembly(one.step())
+                                        : Stream.of(notAllowed(one.step()))),
                         allowed.isEmpty() ? Stream.empty() : refused(allowed, movements.check(steps(allowed))).stream())
-                .collect(Collectors.toMap(EventFault::event, fault -> fault, (first, later) -> first));
+                .collect(Collectors.toMap(EventHold::place, hold -> hold, (first, later) -> first));
     }
 
-    /** The role, and what is known against an assembly or a correction now. */
-    List<EventFault> checkAlone(EventStep step) {
-        if (!isAllowed(step)) {
-            return List.of(notAllowed(step));
-        }
-        List<Refusal> refusals = step.kind() == Act.ASSEMBLE
-                ? assembling.compare(scanned(step), false).refusals()
-                : movements.check(correction(step));
-        return refusals.stream().limit(1).map(step::fault).toList();
+    private Stream<EventHold> againstAssembly(EventStep step) {
+        return assembling.compare(scanned(step), false).refusals().stream()
+                .limit(1)
+                .map(refusal -> hold(step, refusal));
     }
 
     /** The submissions are written by its last transaction, which a caller can hold open with a {@link com.jitrace.app.organisation.tenancy.LateCommit}. */
@@ -148,7 +193,7 @@ public class RecordingSteps {
         };
     }
 
-    private static Attempt attempt(
+    private Attempt attempt(
             List<EventStep> group,
             Recorded recorded,
             Function<Recorded.Waiting, Map<Integer, List<PackFinding>>> findings) {
@@ -157,7 +202,7 @@ public class RecordingSteps {
                 new Attempt(waiting.outboxIds(), List.of(), warnings(findings.apply(waiting)));
             case Recorded.NotRecorded not ->
                 Attempt.refused(group.stream()
-                        .map(step -> step.fault(not.refusals().getFirst()))
+                        .map(step -> hold(step, not.refusals().getFirst()))
                         .toList());
         };
     }
@@ -169,11 +214,11 @@ public class RecordingSteps {
         return warnings;
     }
 
-    private static List<EventFault> refused(List<EventStep> steps, CheckedSteps checked) {
+    private List<EventHold> refused(List<EventStep> steps, CheckedSteps checked) {
         Map<Integer, CheckedSteps.RefusedStep> refused = checked.refusals();
         return steps.stream()
                 .filter(step -> !EventActs.isRecordedAlone(step.kind()))
-                .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> step.fault(why.refusal())))
+                .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> hold(step, why.refusal())))
                 .toList();
     }
 
@@ -181,8 +226,18 @@ public class RecordingSteps {
         return new AssemblingItems.Scanned(step.other(), step.names(), List.of());
     }
 
-    private static CorrectRecord correction(EventStep step) {
-        return new CorrectRecord(Long.parseLong(step.other()), step.where());
+    private MovementCommand correction(EventStep step) {
+        if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
+            return new CorrectRecord(Long.parseLong(step.other()), step.where());
+        }
+        return new CorrectGoods(
+                new Selection.Found(List.copyOf(items(List.of(step)).values()), step.units()),
+                Stream.of(step.other().split(" ", -1))
+                        .skip(1)
+                        .map(Long::valueOf)
+                        .toList(),
+                step.at() + JOINED_WITHIN_MILLIS,
+                step.where());
     }
 
     private List<Step> steps(List<EventStep> events) {

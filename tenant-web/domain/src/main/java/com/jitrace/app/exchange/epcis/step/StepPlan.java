@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -25,7 +27,8 @@ public final class StepPlan {
     }
 
     private final List<Planned> steps = new ArrayList<>();
-    private final List<EventFault> errors = new ArrayList<>();
+    private final Map<Integer, EventHold> holds = new TreeMap<>();
+    private final List<String> adoptedBatches = new ArrayList<>();
     private final List<EventFault> warnings = new ArrayList<>();
     private final Map<IssuedItem, Planned> lastOfItems = new HashMap<>();
     private final Map<String, Planned> lastOfUnits = new HashMap<>();
@@ -42,15 +45,29 @@ public final class StepPlan {
         return steps;
     }
 
-    public List<EventFault> errors() {
-        return errors;
+    public List<EventHold> holds() {
+        return List.copyOf(holds.values());
+    }
+
+    /** If there are any, the plan has no steps, and is made again once the chain has them. */
+    public List<String> adoptedBatches() {
+        return adoptedBatches;
+    }
+
+    /** Replaces an earlier one of the event. */
+    void hold(EventHold hold) {
+        holds.put(hold.place(), hold);
+    }
+
+    Optional<EventStep> lastStepOf(IssuedItem item) {
+        return Optional.ofNullable(lastOfItems.get(item)).map(Planned::step);
     }
 
     public List<EventFault> warnings() {
         return warnings;
     }
 
-    /** Call it before {@link #add}: all other steps wait for the corrections. */
+    /** For a whole submission, whose goods are not known here: all later steps wait for it. */
     void correct(EventStep step) {
         steps.add(new Planned(step, 0, Set.of()));
         firstWave = 1;
@@ -75,17 +92,17 @@ public final class StepPlan {
                 .filter(Objects::nonNull)
                 .toList();
         // otherwise the earlier step may yet be refused, and the rules decide when it is this one's turn
-        if (allOrNothing) {
+        if (allOrNothing && !step.lenient()) {
             before.stream()
                     .map(Planned::step)
                     .filter(earlier -> !EventActs.canFollow(step.kind(), earlier.kind()))
                     .findFirst()
-                    .ifPresent(earlier -> errors.add(new EventFault(
+                    .ifPresent(earlier -> hold(EventHold.refused(new EventFault(
                             step.place(),
                             "epcis.order",
                             "The step '" + step.kind().written() + "' cannot follow the step '"
                                     + earlier.kind().written() + "' of event " + earlier.place()
-                                    + " with the same goods.")));
+                                    + " with the same goods."))));
         }
         int wave = IntStream.concat(
                         before.stream().mapToInt(earlier -> earlier.wave() + 1),

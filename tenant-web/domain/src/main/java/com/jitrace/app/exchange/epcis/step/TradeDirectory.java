@@ -58,10 +58,6 @@ final class TradeDirectory {
                 .forEach(site -> ownSites.put(site.gln(), site));
     }
 
-    Set<OrganisationId> brands() {
-        return brands.keySet();
-    }
-
     boolean hasProduct(String gtin) {
         return gtins.contains(gtin);
     }
@@ -99,13 +95,17 @@ final class TradeDirectory {
 
     /** Whether the event tells of a step of another party, as the events in a despatch advice do. */
     boolean isOfAnotherParty(EpcisEvent event, OrganisationId brand) {
+        Set<String> authors = authors(event, brand);
+        return !authors.isEmpty() && !authors.contains(ownParty(brand));
+    }
+
+    Set<String> authors(EpcisEvent event, OrganisationId brand) {
         return Stream.of("jitrace:author", "readPoint/id", "bizLocation/id")
                 .map(event::word)
                 .filter(uri -> !uri.isEmpty())
                 .findFirst()
                 .map(uri -> parties(uri, brand))
-                .filter(parties -> !parties.isEmpty() && !parties.contains(ownParty(brand)))
-                .isPresent();
+                .orElse(Set.of());
     }
 
     /** The possessing party, else the owning party, else the party at the location; several if their sites share a GLN. */
@@ -129,5 +129,28 @@ final class TradeDirectory {
         return ownSites.containsKey(gln(uri))
                 ? Set.of(ownParty(brand))
                 : Objects.requireNonNull(brands.get(brand)).parties(gln(uri));
+    }
+
+    Set<OrganisationId> brands() {
+        return brands.keySet();
+    }
+
+    Optional<PlaceInput> placeOfPartner(EpcisEvent event, OrganisationId brand) {
+        return Stream.of("readPoint/id", "bizLocation/id")
+                .flatMap(
+                        field -> Objects.requireNonNull(brands.get(brand))
+                                .byGln()
+                                .getOrDefault(gln(event.word(field)), List.of())
+                                .stream())
+                .findFirst()
+                .map(PlaceInput::of);
+    }
+
+    /** The first GLN among its destinations. */
+    static Optional<String> customer(EpcisEvent event) {
+        return event.texts("destinationList/destination").stream()
+                .map(TradeDirectory::gln)
+                .filter(gln -> gln.matches("[0-9]{13}"))
+                .findFirst();
     }
 }

@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -48,5 +50,26 @@ public record CapturedEntries(Session session, Outbox outbox) {
                         last)
                 .texts(session));
         return all;
+    }
+
+    /** The submission that only the event with this key caused. */
+    public static Optional<String> soleSubmission(Session session, String key) {
+        return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
+                .first(session, row -> row.getString(1));
+    }
+
+    /** Those that it shared with other events, with blanks between them. */
+    public static Optional<String> sharedSubmissions(Session session, String key) {
+        return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
+                .first(session, row -> row.getString(1));
+    }
+
+    public void share(List<String> keys, List<Long> submissions, long now) {
+        String all = submissions.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        Sql.insert(
+                session,
+                "REPLACE INTO epcis_movement (event_key, submissions, moved_at)",
+                keys.stream().sorted().map(key -> List.of(key, all, now)).toList(),
+                "");
     }
 }

@@ -132,4 +132,12 @@ public class SubscribingToQueries {
         String known = find(query, id).getString("subscriptionID");
         unitOfWork.inOwnDatabase(session -> endpoints.close(session, known));
     }
+
+    /** Before a query is deleted. For any other user its subscriptions stay, and keep the query. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public void endAllIfAdministrator(String query) {
+        if (team.mayLead()) {
+            all(query).forEach(one -> unsubscribe(query, one.getString("subscriptionID")));
+        }
+    }
 }

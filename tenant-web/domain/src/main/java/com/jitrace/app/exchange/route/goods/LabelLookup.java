@@ -13,6 +13,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -25,13 +26,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the items and units behind codes, links and SSCCs, as far as the current user's organisation may know them. */
 @ApplicationScoped
 public class LabelLookup {
+    private static final int SERIAL_CHARACTERS_MIN = 10;
+
     public record FoundLabel(String text, Selection.Found named, OrganisationId brand, int items) {}
 
     /** @param found each item and unit once */
@@ -64,24 +69,33 @@ public class LabelLookup {
                 || LabelText.of(text).serial().matches("[0-9A-Za-z]{19,21}");
     }
 
+    /** Those that are adopted serials or the SGTINs of cases. A short serial without its GTIN does not count, because it may be a lot number. */
+    public Set<String> serialsAmong(List<String> texts) {
+        return codes.translate(
+                        user.required().organisation(),
+                        texts.stream()
+                                .filter(text -> text.length() >= SERIAL_CHARACTERS_MIN)
+                                .toList())
+                .keySet();
+    }
+
     public FoundLabels find(List<String> texts) {
         OrganisationId self = user.required().organisation();
-        Map<Code, IssuedItem> items = codes.locate(
-                self,
-                texts.stream().flatMap(text -> LabelText.code(text).stream()).toList());
+        Map<String, Code> read = codes.read(self, texts);
+        Map<Code, IssuedItem> items = codes.locate(self, read.values());
         // a unit that is not found gets its fault below
         Map<String, BrandShare> units = resolver.units(
                 self,
                 texts.stream()
-                        .flatMap(text -> Sscc.read(text).stream())
-                        .map(Sscc::value)
+                        .filter(text -> !items.containsKey(read.get(text)))
+                        .flatMap(text -> UnitLabels.numberIn(text).stream())
                         .distinct()
                         .toList(),
                 refusal -> {});
         Map<Selection.Found, FoundLabel> found = new LinkedHashMap<>();
         List<RouteFault> faults = new ArrayList<>();
         for (String text : texts) {
-            item(text, items)
+            item(text, items.get(read.get(text)))
                     .or(() -> unit(text, units))
                     .ifPresentOrElse(
                             label -> found.putIfAbsent(label.named(), label),
@@ -91,14 +105,12 @@ public class LabelLookup {
         return new FoundLabels(List.copyOf(found.values()), faults);
     }
 
-    private static Optional<FoundLabel> item(String text, Map<Code, IssuedItem> items) {
-        return LabelText.code(text)
-                .map(items::get)
-                .map(item -> new FoundLabel(text, Selection.Found.of(item), item.brand(), 1));
+    private static Optional<FoundLabel> item(String text, @Nullable IssuedItem found) {
+        return Optional.ofNullable(found).map(item -> new FoundLabel(text, Selection.Found.of(item), item.brand(), 1));
     }
 
     private static Optional<FoundLabel> unit(String text, Map<String, BrandShare> units) {
-        String sscc = Sscc.read(text).map(Sscc::value).orElse("");
+        String sscc = UnitLabels.numberIn(text).orElse("");
         return Optional.ofNullable(units.get(sscc))
                 .map(unit -> new FoundLabel(
                         text, Selection.Found.ofUnit(sscc), unit.party().tenant(), unit.count()));

@@ -37,6 +37,7 @@ class DeliveryContents {
 
     Contents of(TradeDocument.Delivery delivery) {
         Map<String, HandlingUnit> dispensable = dispensable(delivery.units());
+        Set<String> serials = labels.serialsAmong(delivery.goods());
         List<String> meant = new ArrayList<>();
         List<RouteFault> leftOut = new ArrayList<>();
         int pieces = delivery.pieces();
@@ -54,7 +55,9 @@ class DeliveryContents {
                 if (unit.inner().isEmpty() || !unit.products().isEmpty()) {
                     leftOut.add(RouteFault.of("routes.unit-without-codes").about(text));
                 }
-            } else if (LabelLookup.isMeant(text) || !delivery.units().isEmpty()) {
+            } else if (LabelLookup.isMeant(text)
+                    || serials.contains(text)
+                    || !delivery.units().isEmpty()) {
                 meant.add(text);
             } else {
                 leftOut.add(RouteFault.of("routes.no-label").about(text));

@@ -75,7 +75,9 @@ public class DocumentIntake {
 
     /** Tries some of the documents that are queued; false if there were none. */
     public boolean retryQueued(Route route) {
-        List<RouteReceipt> queued = receipts.inState(route, DocumentOutcome.State.QUEUED);
+        List<RouteReceipt> queued = receipts.inState(route, DocumentOutcome.State.QUEUED).stream()
+                .filter(receipt -> !receipt.document().isFile())
+                .toList();
         queued.forEach(receipt -> answer(route, receipt.document(), stored(receipt)));
         return !queued.isEmpty();
     }

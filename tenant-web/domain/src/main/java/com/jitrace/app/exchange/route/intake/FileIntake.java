@@ -69,7 +69,7 @@ public class FileIntake {
             return refuse(route, whole, RouteFault.of("routes.file-too-large", bytesMax(kind) >> 20));
         }
         return switch (kind.work()) {
-            case TABLES_IN -> List.of(receipts.issue(route, whole, tables.take(route, file)));
+            case TABLES_IN -> List.of(tables.take(route, whole, file));
             case EPCIS_IN -> List.of(receipts.issue(route, whole, epcis.take(route, file)));
             case DELIVERIES, ORDERS ->
                 read(route, whole, FileConnector.class, (connector, settings) -> connector.read(file, settings));

@@ -18,6 +18,7 @@ public class SettlingReceipts {
     private final SubmissionOutcomes submissions;
     private final EpcisIntake epcis;
     private final DocumentIntake documents;
+    private final TableIntake tables;
 
     @Inject
     SettlingReceipts(
@@ -25,7 +26,9 @@ public class SettlingReceipts {
             RouteReceipts receipts,
             SubmissionOutcomes submissions,
             EpcisIntake epcis,
-            DocumentIntake documents) {
+            DocumentIntake documents,
+            TableIntake tables) {
+        this.tables = tables;
         this.unitOfWork = unitOfWork;
         this.receipts = receipts;
         this.submissions = submissions;
@@ -36,9 +39,9 @@ public class SettlingReceipts {
     /** False if it found nothing to do; otherwise there may be more. */
     public boolean settle(Route route) {
         boolean any = documents.retryQueued(route);
-        for (RouteReceipt receipt : receipts.inState(route, DocumentOutcome.State.PENDING)) {
-            DocumentOutcome outcome = look(receipt.outcome());
-            if (!outcome.isOpen()) {
+        for (RouteReceipt receipt : receipts.unsettled(route)) {
+            DocumentOutcome outcome = next(route, receipt);
+            if (outcome.state() != receipt.outcome().state()) {
                 any = true;
                 unitOfWork.inOwnDatabase(session -> {
                     new RouteRows(session).lock(route.id());
@@ -51,6 +54,18 @@ public class SettlingReceipts {
 
     public boolean hasPending(Route route) {
         return !receipts.inState(route, DocumentOutcome.State.PENDING).isEmpty();
+    }
+
+    private DocumentOutcome next(Route route, RouteReceipt receipt) {
+        DocumentOutcome outcome = receipt.outcome();
+        if (outcome.state() != DocumentOutcome.State.QUEUED) {
+            return look(outcome);
+        } else if (!outcome.capture().isEmpty()) {
+            return epcis.runAgain(outcome.capture());
+        }
+        return receipt.document().isFile()
+                ? tables.runAgain(route, receipt.document().content())
+                : outcome;
     }
 
     private DocumentOutcome look(DocumentOutcome pending) {

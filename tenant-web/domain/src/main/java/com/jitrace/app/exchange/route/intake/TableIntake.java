@@ -2,10 +2,15 @@ package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteReceipt;
+import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportingFiles;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Texts;
@@ -20,18 +25,30 @@ import java.util.Set;
 class TableIntake {
     private final ImportingMovements importing;
     private final OwnTrade trade;
+    private final RouteReceipts receipts;
+    private final ImportingFiles files;
 
     @Inject
-    TableIntake(ImportingMovements importing, OwnTrade trade) {
+    TableIntake(ImportingMovements importing, OwnTrade trade, RouteReceipts receipts, ImportingFiles files) {
+        this.files = files;
+        this.receipts = receipts;
         this.importing = importing;
         this.trade = trade;
     }
 
-    DocumentOutcome take(Route route, byte[] file) {
-        return outcome(
+    RouteReceipt take(Route route, RouteDocument document, byte[] file) {
+        ImportOutcome read =
+                importing.read(route.setting("act"), file, trade.profile().zone());
+        String staged =
+                read instanceof ImportOutcome.Preview preview ? preview.file().id() : "";
+        return receipts.issue(
                 route,
-                importing.read(route.setting("act"), file, trade.profile().zone()),
-                List.of());
+                new RouteDocument(document.id(), document.name(), document.arrival(), staged),
+                outcome(route, read, List.of()));
+    }
+
+    DocumentOutcome runAgain(Route route, String staged) {
+        return outcome(route, files.look(staged, FileCheck.Window.NONE), List.of());
     }
 
     private DocumentOutcome outcome(Route route, ImportOutcome step, List<RouteFault> faults) {
@@ -62,7 +79,7 @@ class TableIntake {
                                         .toList(),
                                 receipt.findings()));
             }
-            case ImportOutcome.Unknown gone -> throw new IllegalStateException("a file is gone right after its upload");
+            case ImportOutcome.Unknown gone -> DocumentOutcome.failed(RouteFault.of("routes.file-forgotten"));
             case ImportOutcome.Refused(FieldFault not) ->
                 faults.isEmpty()
                         ? DocumentOutcome.failed(RouteFault.worded(

@@ -12,6 +12,7 @@ public sealed interface MovementCommand
                 ReleaseAndPackGoods,
                 FillCases,
                 UnpackGoods,
+                CorrectGoods,
                 CorrectRecord,
                 TransferGoods,
                 NameLot,

@@ -20,6 +20,7 @@ public sealed interface Action {
             case Transfer transfer -> Act.SHIP;
             case Receive receive -> Act.RECEIVE;
             case Sell sell -> Act.SELL;
+            case Cancel cancel -> Act.CANCEL;
             case Return back -> Act.RETURN;
             case PackStep step -> Act.OBSERVE;
             case Unpredictable other -> other.recordedAs();
@@ -73,6 +74,9 @@ public sealed interface Action {
     record Receive() implements Action {}
 
     record Sell() implements Action {}
+
+    /** Ends the codes of released items, such as rejects and samples. */
+    record Cancel() implements Action {}
 
     record Return() implements Action {}
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.file;
 
 import com.jitrace.app.consumer.campaign.VoucherImporter;
+import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
@@ -86,6 +87,10 @@ public class UploadForm {
 
     public @Nullable String checkVouchers() throws IOException {
         return upload(VoucherImporter.KIND, ImportOptions.of(VoucherImporter.CAMPAIGN, shell.parameter("id")));
+    }
+
+    public @Nullable String checkSerials(ImportOptions options) throws IOException {
+        return upload(SerialImporter.KIND, options);
     }
 
     public @Nullable String checkWaste(String printed) throws IOException {

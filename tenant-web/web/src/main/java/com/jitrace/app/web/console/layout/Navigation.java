@@ -23,6 +23,8 @@ public class Navigation {
     private static final Map<String, String> BELOW = Map.ofEntries(
             Map.entry("steps", "goods"),
             Map.entry("route", "routes"),
+            Map.entry("captures", "routes"),
+            Map.entry("serials", "codes"),
             Map.entry("customer", "customers"),
             Map.entry("findings", "packs"),
             Map.entry("product", "products"),

@@ -12,6 +12,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public class RoutesPage {
     private @Nullable List<RouteReceipt> receipts;
     private @Nullable List<RouteKind> kinds;
     private @Nullable Boolean offered;
+    private @Nullable Map<String, Long> failed;
     private final ManagingRoutes managing;
     private final Here here;
     private final Shell shell;
@@ -110,7 +112,7 @@ public class RoutesPage {
         return switch (receipt.outcome().state()) {
             case RECORDED, ACCEPTED, SENT -> "ok";
             case FAILED -> "bad";
-            case QUEUED, PENDING, SKIPPED -> "";
+            case QUEUED, PENDING, WAITING, SKIPPED -> "";
         };
     }
 
@@ -131,6 +133,17 @@ public class RoutesPage {
 
     public String retry(String receipt) {
         return back(managing.retry(receipt) ? "routes.queued" : "routes.not-queued");
+    }
+
+    public long failedOf(Route route) {
+        if (failed == null) {
+            failed = managing.countFailed();
+        }
+        return failed.getOrDefault(route.id(), 0L);
+    }
+
+    public String dismiss(String id) {
+        return back(managing.dismissFailed(id) ? "captures.dismissed" : "routes.gone");
     }
 
     public String delete() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.route;
 
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.exchange.route.order.PackingOrders;
 import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -12,16 +13,18 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists failing routes and orders to pack on the home page. */
+/** Lists failing routes, documents that need a person, and orders to pack on the home page. */
 @Dependent
 class RoutesWaiting implements WorkWaiting {
     private final RoutesPage routes;
     private final PackingOrders packing;
     private final OwnTrade trade;
     private final Shell shell;
+    private final HandlingOpenEvents events;
 
     @Inject
-    RoutesWaiting(RoutesPage routes, PackingOrders packing, OwnTrade trade, Shell shell) {
+    RoutesWaiting(RoutesPage routes, PackingOrders packing, OwnTrade trade, Shell shell, HandlingOpenEvents events) {
+        this.events = events;
         this.routes = routes;
         this.packing = packing;
         this.trade = trade;
@@ -38,6 +41,15 @@ class RoutesWaiting implements WorkWaiting {
                             shell.say("notice.exchange.failed", route.name()),
                             "/console/routes.xhtml?id=" + route.id(),
                             true)));
+            routes.routes().stream()
+                    .filter(route -> routes.failedOf(route) > 0)
+                    .forEach(route -> all.add(new Todo(
+                            shell.say("routes.failed-documents", route.name(), routes.failedOf(route)),
+                            "/console/routes.xhtml?tab=failed&id=" + route.id())));
+        }
+        long documents = PageAccess.allows("/console/captures.xhtml", who) ? events.countTasks() : 0;
+        if (documents > 0) {
+            all.add(new Todo(shell.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
                         && trade.profile().orders()

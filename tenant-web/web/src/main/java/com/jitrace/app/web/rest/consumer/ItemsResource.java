@@ -140,7 +140,7 @@ public class ItemsResource {
                 tapping.apply(Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
                         .withGuess(RegionSources.guess(http))));
         Verdict verdict = answer.verdict();
-        if (verdict.state() == State.UNKNOWN) {
+        if (verdict.state() == State.UNKNOWN && !verdict.isGuessable()) {
             guesses.unknownCode(address.serial());
         }
         JsonObject json = VerdictJson.of(

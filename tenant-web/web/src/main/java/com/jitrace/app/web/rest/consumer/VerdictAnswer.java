@@ -54,6 +54,15 @@ public record VerdictAnswer(
 
         Optional<VerdictSale> sale,
         Optional<VerdictRecall> recall,
+
+        @Schema(description = "The item's adopted serial; the code is then the one that it is bound to")
+        Optional<String> serial,
+
+        @Schema(
+                description =
+                        "Only for a serial that can be guessed, and is not looked up: the recalls of some of the product's items")
+        Optional<List<VerdictRecall>> possibleRecalls,
+
         Optional<ItemOwner> owner,
         VerdictChecks checks,
 

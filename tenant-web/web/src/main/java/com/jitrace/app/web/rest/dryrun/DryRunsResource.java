@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.dryrun;
 
+import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.lot.LotImporter;
@@ -20,6 +21,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
+import com.jitrace.app.web.rest.code.SerialParameters;
 import com.jitrace.app.web.rest.label.LabelOptions;
 import com.jitrace.app.web.rest.line.LinePlace;
 import com.jitrace.app.web.security.operation.BodyLimit;
@@ -155,6 +157,16 @@ public class DryRunsResource {
             @BeanParam IgnoredColumns ignored,
             byte[] file) {
         return answer(ignored.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file);
+    }
+
+    @POST
+    @Path("adoptions")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "trySerialFile", summary = "Try a file of serials")
+    public DryRunAnswer serials(@BeanParam SerialParameters said, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(SerialImporter.KIND, said.options()), file);
     }
 
     private DryRunAnswer answer(ImportingAtOnce.FileRequest request, byte[] file) {

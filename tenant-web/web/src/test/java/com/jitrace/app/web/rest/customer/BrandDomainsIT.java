@@ -199,4 +199,21 @@ class BrandDomainsIT {
         BRAND.admin.post("logo", Body.EMPTY).expect(200);
         assertThat(ApiClient.VISITOR.get(path(OWN)).text()).doesNotContain(picture);
     }
+
+    @Test
+    void aPreviousVendorsLinksAndCodesLeadToTheirItemsOnlyIfTheyAreRandom() {
+        validate(BRAND, NAME).expect(200);
+        Body random = Body.of("alone", true).and("random", true);
+        Batch links = BRAND.adopted(OWN.gtin(), random, List.of("http://" + NAME + "/v?k=q7Lx90aZk2Ow4"));
+        Batch codes = BRAND.adopted(OWN.gtin(), random, List.of("Rt5m-31cY-b8Ie"));
+        BRAND.adopted(OWN.gtin(), Body.of("alone", true), List.of("N1001"));
+
+        assertThat(HostReply.get(NAME, "/v?k=q7Lx90aZk2Ow4").text())
+                .contains("Location: /01/" + OWN.gtin() + "/21/" + links.ref());
+        assertThat(HostReply.get(NAME, "/c/Rt5m-31cY-b8Ie").text()).contains("/21/" + codes.ref());
+        assertThat(List.of("N1001", "N1002"))
+                .allSatisfy(code -> assertThat(HostReply.get(NAME, "/c/" + code).text())
+                        .contains("Location: /verify?code=" + code));
+        assertThat(HostReply.get(NAME, "/c/" + OWN.code(0)).status()).isEqualTo(200);
+    }
 }

@@ -2,7 +2,9 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.exchange.route.ManagingRoutes;
 import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.TableKind;
@@ -185,6 +187,49 @@ class FolderRoutesIT {
                 sent.append(Files.readString(file));
             }
             assertThat(sent).contains("EPCISDocument").containsOnlyOnce(wine.code(0));
+        }
+    }
+
+    @Test
+    void aReceiptSaysWhatWaitsAndWhatIsOnlyStoredAndAFailedTableRunsAgain() throws IOException {
+        Batch cider = BRAND.issued(BRAND.product("Cider"), 2);
+        String shipment = """
+        {"type": "ObjectEvent", "eventTime": "2020-01-01T00:00:00Z", "eventTimeZoneOffset": "+01:00", "action": "OBSERVE",
+        "bizStep": "shipping", "destinationList": [{"type": "owning_party", "destination": "urn:jitrace:party:%s"}], %s}""";
+        String product = "https://id.gs1.org/01/" + cider.gtin();
+        try (TestRoute events = TestRoute.of(BRAND.admin, "epcis-in", "FOLDER", Body.EMPTY);
+                TestRoute sales = TestRoute.of(BRAND.admin, "tables-in", "FOLDER", Body.of("act", "sell"))) {
+            events.folder()
+                    .drop(
+                            "early.json",
+                            shipment.formatted(
+                                    BRAND.partner().party,
+                                    "\"epcList\": [\"" + product + "/21/" + cider.code(0) + "\"]"));
+            events.folder()
+                    .drop(
+                            "counted.json",
+                            shipment.formatted(
+                                    BRAND.partner().party,
+                                    "\"quantityList\": [{\"epcClass\": \"" + product + "\", \"quantity\": 2}]"));
+            sales.folder().drop("sales.csv", "code,region\n" + cider.code(1) + ",DE-HH\n");
+            events.runToEnd();
+            sales.runToEnd();
+            assertThat(events.summary())
+                    .containsOnly(
+                            "early.json WAITING 1 [captures.counts, capture.not-released]",
+                            "counted.json RECORDED 1 [captures.counts, epcis.quantities-noted, epcis.stored.other-goods]");
+            ManagingRoutes managing = TestRoute.APPLICATION.the(ManagingRoutes.class);
+            assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, managing::countFailed))
+                    .containsEntry(sales.id(), 1L);
+
+            BRAND.admin.record("releases", cider.all());
+            String receipt = sales.receipts().getFirst().getString("id");
+            BRAND.organisation.as(Role.BRAND_ADMIN, () -> managing.retry(receipt));
+            TestRoute.after(Duration.ofSeconds(20));
+            events.runToEnd();
+            sales.runToEnd();
+            assertThat(events.summary()).contains("early.json RECORDED 1 []");
+            assertThat(sales.summary()).containsExactly("sales.csv RECORDED 1 []");
         }
     }
 }

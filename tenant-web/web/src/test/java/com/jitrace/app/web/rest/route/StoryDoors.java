@@ -53,6 +53,11 @@ final class StoryDoors implements AutoCloseable {
                 .header("Location");
         return () -> {
             JsonObject job = sender.read(location);
+            // where the other doors refuse an early step, EPCIS lets it wait for the same reason
+            if (job.getInt("waiting") > 0) {
+                sender.send("POST", location + "/dismissals").expect(202);
+                return said("refused", job, "warnings");
+            }
             return job.getBoolean("success") ? said("recorded", job, "warnings") : said("refused", job, "errors");
         };
     }

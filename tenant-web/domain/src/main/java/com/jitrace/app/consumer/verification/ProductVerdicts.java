@@ -1,0 +1,133 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.hibernate.Session;
+
+/** The verdict for a guessable serial. It never sees whether the serial exists, and names no batch, since the chain shows each batch's trade. */
+@ApplicationScoped
+class ProductVerdicts {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Catalogue catalogue;
+    private final ReadModel model;
+    private final Documents documents;
+    private final BatchFactsReader facts;
+
+    @Inject
+    ProductVerdicts(
+            Databases databases,
+            Organisations organisations,
+            Catalogue catalogue,
+            ReadModel model,
+            Documents documents,
+            BatchFactsReader facts) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.catalogue = catalogue;
+        this.model = model;
+        this.documents = documents;
+        this.facts = facts;
+    }
+
+    Verdict of(OrganisationId brand, String productId, Verdict unknown) {
+        Organisation named = organisations.find(brand).orElseThrow();
+        return databases.read(brand, session -> {
+            Product product = catalogue.find(session, productId).orElseThrow();
+            List<Verdict.Recall> recalls = model.recallsInForce(session).stream()
+                    .filter(flag -> concerns(session, flag.target(), productId))
+                    .map(flag -> recall(session, flag, product))
+                    .distinct()
+                    .toList();
+            Optional<Verdict.Recall> whole = recalls.stream()
+                    .filter(recall -> recall.scope().equals("product"))
+                    .findAny();
+            return new Verdict(
+                    whole.isPresent() ? State.RECALLED : State.UNKNOWN,
+                    unknown.code(),
+                    Optional.empty(),
+                    named.name(),
+                    named.domain(),
+                    Optional.of(withoutFiles(product.sheet())),
+                    List.of(new Verdict.Reason(
+                            Verdict.Question.ISSUED, Verdict.Answer.NOT_CHECKED, PublicSerials.GUESSABLE, "")),
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    whole,
+                    "",
+                    Verdict.Standing.NONE,
+                    unknown.record(),
+                    new ItemLabel(
+                            LotDays.NONE, Optional.empty(), LocalDate.EPOCH, whole.isPresent() ? List.of() : recalls),
+                    PackReasons.NONE);
+        });
+    }
+
+    /** Their addresses have a batch. */
+    private static ProductData withoutFiles(ProductData sheet) {
+        return new ProductData(
+                sheet.name(),
+                sheet.description(),
+                sheet.attributes(),
+                List.of(),
+                sheet.signs(),
+                sheet.vendors(),
+                sheet.links(),
+                List.of(),
+                sheet.translations());
+    }
+
+    private boolean concerns(Session session, RecallFlag.Target recalled, String product) {
+        Predicate<String> isBatchOfProduct = ref -> model.batch(session, ref)
+                .filter(batch -> batch.productId().equals(product))
+                .isPresent();
+        return switch (recalled.scope()) {
+            case "product" -> recalled.target().equals(product);
+            case "lot" ->
+                new Genealogy(session)
+                        .lot(recalled.target())
+                        .filter(lot -> lot.productId().equals(product))
+                        .isPresent();
+            case "unit" ->
+                new Units(session)
+                        .contents(recalled.target()).stream().map(ItemRun::ref).anyMatch(isBatchOfProduct);
+            default -> isBatchOfProduct.test(recalled.target());
+        };
+    }
+
+    private Verdict.Recall recall(Session session, RecallFlag flag, Product product) {
+        Optional<RecallNotice> notice = documents.document(session, flag.doc()).map(RecallNotice::of);
+        String subject = switch (flag.target().scope()) {
+            case "product" -> product.name();
+            case "lot" -> facts.lot(session, flag.target().target()).label();
+            default -> "";
+        };
+        return new Verdict.Recall(
+                flag.target().scope(),
+                subject,
+                notice.map(RecallNotice::reason).orElse(flag.reason()),
+                notice.map(RecallNotice::remedy).orElse(""),
+                notice.map(RecallNotice::translations).orElse(Map.of()));
+    }
+}

@@ -1,0 +1,89 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.step.Backlog;
+import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Compares the events of a capture with those that the organisation has. One that is stored runs again only while it waits. */
+final class ArrivedEvents {
+    final Map<Integer, KeptEvent> toRun = new TreeMap<>();
+    final List<Integer> repeated = new ArrayList<>();
+    final List<Integer> waiting = new ArrayList<>();
+    final List<EventFault> errors = new ArrayList<>();
+    final Backlog backlog;
+
+    /** Of the read model, before any goods are looked up. */
+    final long height;
+
+    /** The waiting events of this very capture, if a person runs it again. */
+    private final long ownWaiting;
+
+    ArrivedEvents(CaptureRows rows) {
+        Session session = rows.session();
+        height = RetryingEvents.HEIGHT.number(session);
+        Map<Integer, KeptEvent> events = rows.pending(Sql.of("TRUE"));
+        Map<Integer, KeptEvent> asEarlier = new HashMap<>();
+        events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
+        Map<String, String> hashes = new EventStore(session)
+                .hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
+                        .flatMap(event -> Stream.of(event.key(), KeptEvent.key(event.id(), true)))
+                        .toList());
+        OpenEvents open = new OpenEvents(session);
+        List<OpenEvents.OpenEvent> held = open.of(events.values()).stream()
+                .filter(row -> !row.hold().refuses())
+                .toList();
+        ownWaiting = held.stream().filter(row -> row.capture() == rows.number()).count();
+        Map<String, List<String>> rests = held.stream()
+                .collect(Collectors.toMap(
+                        OpenEvents.OpenEvent::key, row -> row.hold().rest(), (one, copy) -> one));
+        backlog = new Backlog(
+                rests,
+                open.unfilledUnits(rests.keySet()),
+                events.values().stream()
+                        .map(KeptEvent::id)
+                        .filter(id -> hashes.containsKey(KeptEvent.key(id, true)))
+                        .collect(Collectors.toSet()));
+        Set<String> notSeenYet = new HashSet<>(rests.keySet());
+        events.forEach((place, event) -> sort(
+                place,
+                Optional.ofNullable(asEarlier.get(place))
+                        .filter(other -> other.hash().equals(hashes.get(other.key())))
+                        .orElse(event),
+                hashes,
+                notSeenYet));
+    }
+
+    private void sort(int place, KeptEvent event, Map<String, String> hashes, Set<String> waitingKeys) {
+        String known = hashes.putIfAbsent(event.key(), event.hash());
+        if (known == null) {
+            toRun.put(place, event);
+        } else if (!known.equals(event.hash())) {
+            errors.add(new EventFault(
+                    place,
+                    Capture.ID_TAKEN,
+                    "Another event has the eventID " + event.id() + ". Give this one its own."));
+        } else if (waitingKeys.remove(event.key())) {
+            toRun.put(place, event);
+            waiting.add(place);
+        } else {
+            repeated.add(place);
+        }
+    }
+
+    long duplicates() {
+        return repeated.size() + waiting.size() - ownWaiting;
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.exchange.epcis.format.Epc;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Finds the items and units behind a document's EPCs, as far as its sender may know them. */
+@ApplicationScoped
+class FindingEventGoods {
+    private record StoredUnit(List<Pieces.Stretch> items, List<String> units) {}
+
+    private final Databases databases;
+    private final VisibleCodes visibleCodes;
+    private final UnitLabels labels;
+    private final RevealingCodes revealing;
+
+    @Inject
+    FindingEventGoods(Databases databases, VisibleCodes visibleCodes, UnitLabels labels, RevealingCodes revealing) {
+        this.databases = databases;
+        this.visibleCodes = visibleCodes;
+        this.labels = labels;
+        this.revealing = revealing;
+    }
+
+    DocumentGoods of(OrganisationId self, DocumentOutline outline, BrandSerials serials, StepPlan plan) {
+        Map<String, Code> codes = new HashMap<>();
+        outline.epcs.forEach(epc -> Code.read(Epc.part(epc, "21")).ifPresent(code -> codes.put(epc, code)));
+        Map<String, IssuedItem> items = located(self, codes);
+        items.putAll(located(
+                self,
+                visibleCodes.read(
+                        self,
+                        outline.epcs.stream()
+                                .filter(epc -> !items.containsKey(epc)
+                                        && (!epc.startsWith(Epc.HOST)
+                                                || serials.adopting().contains(Epc.part(epc, "01"))))
+                                .toList())));
+        List<String> numbers = outline.epcs.stream()
+                .filter(epc -> !items.containsKey(epc))
+                .map(DocumentGoods::label)
+                .filter(label -> !label.isEmpty())
+                .toList();
+        // a label is copied to its receiver before the shipment is final
+        Set<String> packed = databases.read(self, session -> {
+            Map<String, String> ids = labels.units(session, numbers);
+            Set<String> known = new Units(session)
+                    .findAll(List.copyOf(ids.values())).stream()
+                            .map(PackedUnit::id)
+                            .collect(Collectors.toSet());
+            return ids.keySet().stream()
+                    .filter(label -> known.contains(ids.get(label)))
+                    .collect(Collectors.toSet());
+        });
+        Map<String, Optional<RevealedCodes>> opened = new HashMap<>();
+        return new DocumentGoods(
+                items, outline.parents, packed, new DocumentUnits(unit -> contents(self, unit, plan, opened)), serials);
+    }
+
+    private Map<String, IssuedItem> located(OrganisationId self, Map<String, Code> codes) {
+        Map<Code, IssuedItem> issued = visibleCodes.locate(self, codes.values());
+        Map<String, IssuedItem> items = new HashMap<>();
+        codes.forEach((epc, code) -> Optional.ofNullable(issued.get(code))
+                .filter(item -> !epc.startsWith(Epc.HOST) || item.gtin().value().equals(Epc.part(epc, "01")))
+                .ifPresent(item -> items.put(epc, item)));
+        return items;
+    }
+
+    private DocumentUnits.Contents contents(
+            OrganisationId self, String name, StepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
+        DocumentUnits.Contents contents = DocumentUnits.Contents.none();
+        databases
+                .read(self, session -> labels.unit(session, name).map(id -> stored(session, id)))
+                .ifPresent(unit -> {
+                    plan.countLoaded(unit.items().stream()
+                            .mapToInt(Pieces.Stretch::count)
+                            .sum());
+                    contents.units().addAll(unit.units());
+                    for (Pieces.Stretch some : unit.items()) {
+                        opened.computeIfAbsent(
+                                        some.ref(),
+                                        ref -> revealing.open(self, CodePurpose.UNIT_CONTENTS, ref, some.count()))
+                                .ifPresent(codes -> IntStream.rangeClosed(
+                                                some.span().first(), some.span().last())
+                                        .mapToObj(codes::item)
+                                        .forEach(contents.items()::add));
+                    }
+                });
+        return contents;
+    }
+
+    private static StoredUnit stored(Session session, String id) {
+        return new StoredUnit(
+                Sql.of("SELECT ref, first_index, last_index FROM rm_run WHERE unit = ?", id)
+                        .list(
+                                session,
+                                row -> new Pieces.Stretch(
+                                        row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))),
+                Sql.of(
+                                "SELECT COALESCE(l.sscc, u.id) FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE u.inside = ?",
+                                id)
+                        .texts(session));
+    }
+}

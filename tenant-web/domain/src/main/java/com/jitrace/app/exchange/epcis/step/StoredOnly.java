@@ -1,0 +1,27 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import java.util.Locale;
+
+/** Ordinary reasons for which an event moves nothing. They are notes of its capture, not warnings. */
+public enum StoredOnly {
+    NO_STEP("This kind of event is no step of the goods."),
+    OTHER_GOODS("It names no goods that have codes or adopted serials here."),
+    CASE_LABEL("It names only labels of cases or pallets, which count from their packing."),
+    ALREADY_RECORDED("The same step is recorded already."),
+    DECLARED_WRONG("An error declaration has withdrawn the event before it moved goods."),
+    DISMISSED("A person has dismissed it.");
+
+    /** Begins their codes. */
+    public static final String PREFIX = "epcis.stored.";
+
+    private final String reason;
+
+    StoredOnly(String reason) {
+        this.reason = reason;
+    }
+
+    public EventFault of(int place) {
+        return new EventFault(place, PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-'), reason);
+    }
+}

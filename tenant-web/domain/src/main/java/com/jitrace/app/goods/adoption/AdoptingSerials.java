@@ -1,0 +1,130 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Adopts lists of serials in one transaction: all of them or none. The outcome's ids are the new batches. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.DISTRIBUTOR})
+public class AdoptingSerials {
+    public static final int SERIALS_MAX = 100_000;
+
+    /** The code of the fault that serials which were called random do not look so. */
+    public static final String NOT_RANDOM = "serials.not-random";
+
+    /** The code of the fault that another list has a serial. */
+    public static final String TAKEN = "serials.taken";
+
+    private final UnitOfWork unitOfWork;
+    private final AdoptionRights rights;
+    private final AdoptionWriter writer;
+    private final CodeLookup codeLookup;
+
+    @Inject
+    AdoptingSerials(UnitOfWork unitOfWork, AdoptionRights rights, AdoptionWriter writer, CodeLookup codeLookup) {
+        this.unitOfWork = unitOfWork;
+        this.rights = rights;
+        this.writer = writer;
+        this.codeLookup = codeLookup;
+    }
+
+    /** @param serials best in the order in which they are packed; a fault counts them from 1 */
+    public ListOutcome adopt(String gtin, SerialForm form, List<String> serials) {
+        if (serials.size() > SERIALS_MAX) {
+            return ListOutcome.NotStored.of("", "serials.too-many", SERIALS_MAX);
+        }
+        try {
+            SerialList list = begin(gtin, form);
+            serials.forEach(serial -> list.add(list.count() + 1, serial));
+            return adopt(List.of(list));
+        } catch (NotAdopted e) {
+            return e.outcome();
+        }
+    }
+
+    /** Throws {@link NotAdopted}. */
+    SerialList begin(String gtin, SerialForm form) {
+        AdoptionRights.Right right = rights.of(gtin);
+        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(
+                right.brand(),
+                session -> session.createQuery("select b.ref from CodeBatch b", String.class)
+                        .list()));
+        return new SerialList(
+                right,
+                form,
+                code -> batches.contains(code.ref()) && codeLookup.locate(code).isPresent());
+    }
+
+    /** @param lists of one brand */
+    ListOutcome adopt(List<SerialList> lists) {
+        OrganisationId brand = lists.getFirst().right.brand();
+        SerialSecret secret = writer.secret(brand);
+        Map<Adoption, SerialList> drafts = new LinkedHashMap<>();
+        lists.forEach(list -> drafts.put(writer.draft(list.right, list.form, list.count()), list));
+        try {
+            List<Long> issues = writer.alone(
+                    brand,
+                    session -> drafts.entrySet().stream()
+                            .map(one -> write(
+                                    session,
+                                    secret,
+                                    one.getKey(),
+                                    one.getValue().requireAllowed(session)))
+                            .toList());
+            return new ListOutcome.Stored(
+                    drafts.keySet().stream().map(Adoption::ref).toList(),
+                    lists.stream().mapToInt(SerialList::count).sum(),
+                    0,
+                    brand.equals(unitOfWork.user().organisation()) ? issues : List.of());
+        } catch (NotAdopted e) {
+            return e.outcome();
+        }
+    }
+
+    private long write(Session session, SerialSecret secret, Adoption adoption, SerialList list) {
+        OrganisationId brand = list.right.brand();
+        AdoptionRows rows = new AdoptionRows(session);
+        rows.add(adoption);
+        writer.reserve(session, list.right, adoption.ref(), adoption.count(), "");
+        rows.addBlocks(secret, adoption, 0, list.rows);
+        Function<String, byte[]> hasher = secret.hasher();
+        writer.index(
+                session,
+                brand,
+                adoption,
+                IntStream.range(0, adoption.count())
+                        .mapToObj(item ->
+                                IndexEntry.of(hasher.apply(list.rows.get(item).text()), item))
+                        .toList());
+        List<Hash> roots = new ArrayList<>();
+        for (int from = 0; from < adoption.count(); from += SerialSecret.BLOCK_SERIALS) {
+            roots.add(
+                    new SerialLeaves(secret, adoption, roots.size(), list.rows.subList(from, adoption.count())).root());
+        }
+        return writer.send(
+                session,
+                list.right.issuer(),
+                adoption,
+                roots,
+                writer.codes(session, brand, adoption.ref()).tree());
+    }
+}

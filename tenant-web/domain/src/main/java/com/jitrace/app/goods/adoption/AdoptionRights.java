@@ -1,0 +1,102 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.serial.Makers;
+import com.jitrace.app.goods.serial.SerialSpread;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Decides for which products the signed-in user may adopt serials: the brand's own, or those that it makes with the brand's permit. */
+@ApplicationScoped
+class AdoptionRights {
+    /**
+     * @param issuer the brand's user in whose name the codes are issued
+     * @param partner its party, or "" for the brand itself
+     * @param mayStateRandom an administrator does, in person or by the permit
+     */
+    record Right(Product product, SignedIn issuer, String partner, boolean mayStateRandom) {
+        OrganisationId brand() {
+            return issuer.organisation();
+        }
+
+        /** In a session on the brand's database; throws {@link NotAdopted}. */
+        void require(Session session, SerialForm form, SerialSpread spread, int count) {
+            if (form.random() && !mayStateRandom) {
+                throw new NotAdopted(0, "serials.random-by-administrator");
+            } else if (form.random()
+                    && !spread.looksRandom(
+                            new AdoptionRows(session).count(Sql.of("gtin = ? AND NOT guessable", product.gtin())))) {
+                throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, product.name());
+            } else if (!partner.isEmpty()) {
+                long left = SerialPermit.of(session, product.gtin())
+                                .map(SerialPermit::partnerSerialsMax)
+                                .orElse(0L)
+                        - usedByPartners(session, product.gtin());
+                if (count > left) {
+                    throw new NotAdopted(0, "serials.partner-limit", Math.max(0, left));
+                }
+            }
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Catalogue catalogue;
+    private final ReadModel model;
+    private final Accounts accounts;
+
+    @Inject
+    AdoptionRights(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Catalogue catalogue,
+            ReadModel model,
+            Accounts accounts) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.catalogue = catalogue;
+        this.model = model;
+        this.accounts = accounts;
+    }
+
+    static long usedByPartners(Session session, String gtin) {
+        return new AdoptionRows(session).count(Sql.of("gtin = ? AND party <> ''", gtin));
+    }
+
+    /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
+    Right of(String gtin) {
+        return organisations.parties(unitOfWork.user().organisation()).stream()
+                .flatMap(party ->
+                        catalogue.withGtin(party.tenant(), gtin).flatMap(product -> of(party, product)).stream())
+                .findFirst()
+                .orElseThrow(() -> new NotAdopted(0, "serials.not-yours"));
+    }
+
+    private Optional<Right> of(Party party, Product product) {
+        SignedIn who = unitOfWork.user();
+        Optional<SerialPermit> permit =
+                unitOfWork.readDatabaseOf(party.tenant(), session -> SerialPermit.of(session, product.gtin()));
+        boolean random = permit.filter(one -> !one.guessable()).isPresent();
+        if (party.tenant().equals(who.organisation())) {
+            return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
+                    .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
+        }
+        Makers makers = new Makers(unitOfWork.readDatabaseOf(party.tenant(), model::authorisations), unitOfWork.now());
+        return permit.filter(one -> makers.makes(party.id(), product.id()))
+                .flatMap(one -> accounts.byId(one.grantedBy()))
+                .map(granter -> new Right(product, granter, party.id(), random));
+    }
+}

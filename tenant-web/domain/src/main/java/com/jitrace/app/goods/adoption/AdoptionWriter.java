@@ -1,0 +1,144 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.code.BatchRefs;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CommitmentTree;
+import com.jitrace.app.goods.code.IssuingCodes;
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialTexts;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedLicence;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** The writes of an adoption, whether one transaction has them all or a job has many. Refusals are thrown as {@link NotAdopted}. */
+@ApplicationScoped
+class AdoptionWriter {
+    private final UnitOfWork unitOfWork;
+    private final BatchRefs refs;
+    private final SerialTexts texts;
+    private final QuotaReservation quota;
+    private final IssuingCodes issuing;
+    private final Outbox outbox;
+
+    @Inject
+    AdoptionWriter(
+            UnitOfWork unitOfWork,
+            BatchRefs refs,
+            SerialTexts texts,
+            QuotaReservation quota,
+            IssuingCodes issuing,
+            Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.refs = refs;
+        this.texts = texts;
+        this.quota = quota;
+        this.issuing = issuing;
+        this.outbox = outbox;
+    }
+
+    /** Creates it the first time; call it outside transactions. */
+    SerialSecret secret(OrganisationId brand) {
+        Function<Session, Optional<SerialSecret>> read = session -> texts.secret(session, brand);
+        return unitOfWork.readDatabaseOf(brand, read).orElseGet(() -> {
+            unitOfWork.inDatabaseOf(brand, session -> texts.createSecret(session, brand));
+            return unitOfWork.readDatabaseOf(brand, read).orElseThrow();
+        });
+    }
+
+    /** Stores nothing; call it outside transactions. */
+    Adoption draft(AdoptionRights.Right right, SerialForm form, int count) {
+        return new Adoption(
+                refs.unusedRef(),
+                unitOfWork.newId(),
+                right.product().id(),
+                right.product().gtin(),
+                form.withGtin(),
+                !form.random(),
+                right.partner(),
+                count,
+                Adoption.Stage.UPLOADING,
+                unitOfWork.now());
+    }
+
+    /** One transaction in which no other reserves codes of the brand. */
+    <T> T alone(OrganisationId brand, Function<Session, T> work) {
+        return unitOfWork.inDatabaseOf(brand, session -> {
+            quota.alone(session);
+            return work.apply(session);
+        });
+    }
+
+    /** @param job that goes on with it, or "" */
+    void reserve(Session session, AdoptionRights.Right right, String ref, int count, String job) {
+        if (quota.reserveWithoutIssue(
+                        session, right.issuer(), ref, right.product().id(), count, job)
+                instanceof OrderingCodes.NotOrdered not) {
+            throw not.code().equals("order.licence") && !right.partner().isEmpty()
+                    ? new NotAdopted(0, "serials.brand-licence")
+                    : new NotAdopted(0, not.code(), not.argument());
+        }
+        new AdoptionRows(session).uploaded(ref, count);
+    }
+
+    void index(Session session, OrganisationId brand, Adoption adoption, List<IndexEntry> entries) {
+        new IndexRows(session).add(adoption, entries).ifPresent(twice -> {
+            int row = texts.ofItem(session, brand, adoption, twice.item()).row();
+            throw twice.earlier()
+                    .map(item -> new NotAdopted(
+                            row,
+                            "list.twice",
+                            String.valueOf(
+                                    texts.ofItem(session, brand, adoption, item).row())))
+                    .orElseGet(() -> new NotAdopted(row, AdoptingSerials.TAKEN));
+        });
+    }
+
+    IssuingCodes.Unissued codes(Session session, OrganisationId brand, String ref) {
+        return issuing.unissued(session, brand, ref).orElseThrow();
+    }
+
+    /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
+    long send(Session session, SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
+        CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
+        String brandParty = session.find(
+                        CertifiedLicence.class,
+                        session.find(CodeBatch.class, adoption.ref()).licenceId())
+                .brand();
+        outbox.add(
+                session,
+                issuer.organisation(),
+                brandParty,
+                "serials",
+                issuer,
+                List.of(new Lot(
+                        adoption.anchor(),
+                        adoption.productId(),
+                        Optional.of(serials.root().hex()))));
+        long issue = issuing.send(session, issuer, adoption.ref(), codes);
+        new AdoptionRows(session).sent(adoption.ref(), issue, serials.stored());
+        return issue;
+    }
+
+    void giveUp(Session session, CanonicalJson jobParameters) {
+        issuing.givenUp(session, jobParameters);
+        new AdoptionRows(session).giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
+    }
+}

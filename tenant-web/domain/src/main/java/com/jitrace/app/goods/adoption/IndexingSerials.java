@@ -1,0 +1,150 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.code.CommitmentTree;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.SerialSecret;
+import com.jitrace.app.goods.serial.store.SerialTexts;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** The job that adopts a long list. Only its last transaction lets the serials be found; after a restart it skips the parts that are indexed. */
+@ApplicationScoped
+class IndexingSerials implements JobHandler {
+    static final String KIND = "serials.list";
+
+    private static final int BLOCKS_PER_QUERY_MAX = 400;
+
+    /** Each counts the same in the job's progress. */
+    private enum Phase {
+        HASH,
+        INDEX,
+        COMMIT_SERIALS,
+        COMMIT_CODES;
+
+        void report(JobRun run, Adoption adoption, long serials) {
+            run.progress(
+                    ((long) List.of(values()).indexOf(this) * adoption.count() + serials) / values().length,
+                    adoption.count());
+        }
+    }
+
+    private interface BlockWork {
+        void take(int number, List<SerialRow> serials) throws IOException;
+    }
+
+    private final Databases databases;
+    private final AdoptionWriter writer;
+    private final SerialTexts texts;
+
+    @Inject
+    IndexingSerials(Databases databases, AdoptionWriter writer, SerialTexts texts) {
+        this.databases = databases;
+        this.writer = writer;
+        this.texts = texts;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public JobResult run(JobRun run) throws IOException, InterruptedException {
+        String ref = run.parameters().text("batch");
+        Adoption adoption = databases
+                .read(run.organisation(), session -> new AdoptionRows(session).find(ref))
+                .orElseThrow();
+        try {
+            if (adoption.state() == Adoption.Stage.INDEXING) {
+                index(run, adoption);
+                commit(run, adoption);
+            }
+            return new JobResult.Finished(Optional.empty(), ref);
+        } catch (NotAdopted duplicate) {
+            List<String> earlier = duplicate.fault.why().arguments();
+            String row = String.valueOf(duplicate.fault.line());
+            return earlier.isEmpty()
+                    ? new JobResult.NotDone("serials.row-taken", row)
+                    : new JobResult.NotDone("serials.rows-equal", earlier.getFirst() + ", " + row);
+        }
+    }
+
+    private void index(JobRun run, Adoption adoption) throws IOException {
+        Function<String, byte[]> hasher = writer.secret(run.organisation()).hasher();
+        try (HashParts parts = new HashParts(adoption.count())) {
+            eachBlock(run, adoption, Phase.HASH, (number, serials) -> {
+                for (int at = 0; at < serials.size(); at++) {
+                    parts.add(IndexEntry.of(
+                            hasher.apply(serials.get(at).text()), number * SerialSecret.BLOCK_SERIALS + at));
+                }
+            });
+            int indexed = databases.read(
+                    run.organisation(), session -> new AdoptionRows(session).indexedParts(adoption.ref()));
+            for (int part = indexed; part < parts.size(); part++) {
+                indexPart(run, adoption, part, parts.read(part));
+                Phase.INDEX.report(run, adoption, (part + 1L) * adoption.count() / parts.size());
+            }
+        }
+    }
+
+    private void indexPart(JobRun run, Adoption adoption, int part, List<IndexEntry> entries) {
+        databases.of(run.organisation(), session -> {
+            run.passPointOfNoReturn(session);
+            writer.index(session, run.organisation(), adoption, entries);
+            new AdoptionRows(session).indexed(adoption.ref(), part + 1);
+            return true;
+        });
+    }
+
+    private void commit(JobRun run, Adoption adoption) throws IOException, InterruptedException {
+        SerialSecret secret = writer.secret(run.organisation());
+        List<Hash> roots = new ArrayList<>();
+        eachBlock(
+                run,
+                adoption,
+                Phase.COMMIT_SERIALS,
+                (number, serials) -> roots.add(new SerialLeaves(secret, adoption, number, serials).root()));
+        CommitmentTree codes = databases
+                .of(run.organisation(), session -> writer.codes(session, run.organisation(), adoption.ref()))
+                .tree(hashed -> Phase.COMMIT_CODES.report(run, adoption, hashed));
+        databases.of(run.organisation(), session -> {
+            run.passPointOfNoReturn(session);
+            return writer.send(session, run.who(), adoption, roots, codes);
+        });
+    }
+
+    private void eachBlock(JobRun run, Adoption adoption, Phase phase, BlockWork work) throws IOException {
+        for (int next = 0; next * SerialSecret.BLOCK_SERIALS < adoption.count(); next += BLOCKS_PER_QUERY_MAX) {
+            int first = next;
+            phase.report(run, adoption, (long) first * SerialSecret.BLOCK_SERIALS);
+            for (Map.Entry<Integer, List<SerialRow>> block : databases
+                    .read(
+                            run.organisation(),
+                            session -> texts.blocks(session, run.organisation(), adoption, first, BLOCKS_PER_QUERY_MAX))
+                    .entrySet()) {
+                work.take(block.getKey(), block.getValue());
+            }
+        }
+    }
+
+    @Override
+    public void givenUp(Session session, CanonicalJson parameters) {
+        writer.giveUp(session, parameters);
+    }
+}

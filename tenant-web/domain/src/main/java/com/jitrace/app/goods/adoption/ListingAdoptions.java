@@ -1,0 +1,53 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lists the signed-in brand's adoptions. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class ListingAdoptions {
+    public static final int ROWS_MAX = 50;
+
+    /** @param certified whether the chain has the batch, so that its serials are found */
+    public record ListedAdoption(Adoption adoption, String product, boolean certified) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+    private final ReadModel model;
+
+    @Inject
+    ListingAdoptions(UnitOfWork unitOfWork, Catalogue catalogue, ReadModel model) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+        this.model = model;
+    }
+
+    /** Newest first. */
+    public List<ListedAdoption> list(int offset) {
+        return unitOfWork.inOwnDatabase(session -> new AdoptionRows(session)
+                        .where(Sql.of(
+                                "state IN ('INDEXING', 'SENT') ORDER BY created_at DESC, ref LIMIT ? OFFSET ?",
+                                ROWS_MAX,
+                                offset))
+                        .stream()
+                        .map(one -> new ListedAdoption(
+                                one,
+                                catalogue
+                                        .find(session, one.productId())
+                                        .map(Product::name)
+                                        .orElse(""),
+                                model.batch(session, one.ref()).isPresent()))
+                        .toList());
+    }
+}

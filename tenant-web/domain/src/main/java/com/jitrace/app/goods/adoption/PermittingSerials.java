@@ -1,0 +1,71 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Lets a brand say which products get their serials from a line or a maker. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class PermittingSerials {
+    /** @param usedByPartners serials */
+    public record PermittedProduct(SerialPermit permit, String name, long usedByPartners) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+
+    @Inject
+    PermittingSerials(UnitOfWork unitOfWork, Catalogue catalogue) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<PermittedProduct> all() {
+        return unitOfWork.inOwnDatabase(SerialPermit::all).stream()
+                .map(permit -> new PermittedProduct(
+                        permit,
+                        product(permit.gtin()).map(Product::name).orElse(""),
+                        unitOfWork.inOwnDatabase(session -> AdoptionRights.usedByPartners(session, permit.gtin()))))
+                .toList();
+    }
+
+    /** Replaces an earlier permit; false if the brand has no such product. */
+    public boolean permit(String gtin, boolean random, long partnerSerialsMax) {
+        return change(
+                gtin,
+                digits -> Sql.of(
+                        "REPLACE INTO serial_permit (gtin, guessable, partner_serials_max, granted_by) VALUES (?)",
+                        List.of(
+                                digits,
+                                !random,
+                                Math.max(0, partnerSerialsMax),
+                                unitOfWork.user().accountId())));
+    }
+
+    /** Adopted serials stay. False if the brand has no such product. */
+    public boolean withdraw(String gtin) {
+        return change(gtin, digits -> Sql.of("DELETE FROM serial_permit WHERE gtin = ?", digits));
+    }
+
+    private boolean change(String gtin, Function<String, Sql> statement) {
+        return product(gtin)
+                .map(product -> unitOfWork.inOwnDatabase(session -> {
+                    statement.apply(product.gtin()).execute(session);
+                    return true;
+                }))
+                .orElse(false);
+    }
+
+    private Optional<Product> product(String gtin) {
+        return catalogue.withGtin(unitOfWork.user().organisation(), gtin);
+    }
+}

@@ -1,0 +1,153 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialTexts;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Imports a table of serials, of one product or of several. */
+@ApplicationScoped
+public class SerialImporter implements Importer {
+    public static final String KIND = "serials";
+
+    static final String SERIAL = "serial";
+    static final FileField SERIAL_FIELD =
+            FileField.of(SERIAL, Header.SERIAL, Header.CODE, Header.LINK).required();
+
+    private static final String GTIN = "gtin";
+    private static final String WITH_GTIN = "withGtin";
+    private static final String RANDOM = "random";
+    private static final int PRODUCTS_MAX = 500;
+    private static final List<FileField> FIELDS = List.of(SERIAL_FIELD, FileField.of(GTIN, Header.GTIN));
+
+    private final UnitOfWork unitOfWork;
+    private final AdoptingSerials adopting;
+    private final SerialTexts texts;
+
+    @Inject
+    SerialImporter(UnitOfWork unitOfWork, AdoptingSerials adopting, SerialTexts texts) {
+        this.unitOfWork = unitOfWork;
+        this.adopting = adopting;
+        this.texts = texts;
+    }
+
+    /** @param gtin for rows that name none, or "" */
+    public static ImportOptions options(String gtin, SerialForm form) {
+        return ImportOptions.of(GTIN, gtin).with(WITH_GTIN, form.withGtin()).with(RANDOM, form.random());
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.DISTRIBUTOR);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(AdoptingSerials.SERIALS_MAX, FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS;
+    }
+
+    @Override
+    public Importer.Writer check(FileCheck check) throws UnreadableTable {
+        check.askAboutStatus();
+        Map<String, List<FieldRow>> byGtin = check.wholeRows().stream()
+                .collect(Collectors.groupingBy(
+                        row -> gtin(row, check.options()), LinkedHashMap::new, Collectors.toList()));
+        if (byGtin.size() > PRODUCTS_MAX) {
+            throw new UnreadableTable("serials.too-many-products", PRODUCTS_MAX);
+        }
+        Map<PrintedSerial, Integer> firstLines = new HashMap<>();
+        List<SerialList> lists = new ArrayList<>();
+        byGtin.forEach((gtin, rows) -> {
+            try {
+                lists.add(readProduct(check, gtin, rows, firstLines));
+            } catch (NotAdopted e) {
+                check.fault(e.fault.inLine(rows.getFirst().line()));
+            }
+        });
+        if (lists.stream().map(list -> list.right.brand()).distinct().count() > 1) {
+            throw new UnreadableTable("serials.one-brand");
+        }
+        // the serials go into the brand's database, which may not be the one that has the file
+        return run -> adopting.adopt(lists);
+    }
+
+    private static String gtin(FieldRow row, ImportOptions options) {
+        String typed = row.text(GTIN).isEmpty() ? options.text(GTIN) : row.text(GTIN);
+        return typed.isEmpty()
+                ? LabelText.printed(row.text(SERIAL)).map(PrintedSerial::gtin).orElse("")
+                : Gtin.read(typed).map(Gtin::value).orElse("");
+    }
+
+    private SerialList readProduct(
+            FileCheck check, String gtin, List<FieldRow> rows, Map<PrintedSerial, Integer> firstLines) {
+        SerialList list = adopting.begin(
+                gtin,
+                new SerialForm(check.options().isSet(WITH_GTIN), check.options().isSet(RANDOM)));
+        Map<PrintedSerial, FieldRow> serials = new LinkedHashMap<>();
+        for (FieldRow row : rows) {
+            check.progress(firstLines.size());
+            try {
+                PrintedSerial serial = list.add(row.line(), row.text(SERIAL));
+                serials.putIfAbsent(serial, row);
+                Optional.ofNullable(firstLines.putIfAbsent(serial, row.line()))
+                        .ifPresent(first -> check.fault(row.fault(SERIAL, "list.twice", first)));
+            } catch (NotAdopted e) {
+                check.fault(e.fault);
+            }
+        }
+        OrganisationId brand = list.right.brand();
+        if (!serials.isEmpty()) {
+            unitOfWork.readDatabaseOf(brand, list::requireAllowed);
+        }
+        unitOfWork
+                .readDatabaseOf(
+                        brand,
+                        session -> texts.secret(session, brand)
+                                .map(secret -> new IndexRows(session).find(secret, serials.keySet()))
+                                .orElse(List.of()))
+                .stream()
+                .flatMap(taken -> Stream.ofNullable(serials.get(taken.serial())))
+                .forEach(row -> check.fault(row.fault(SERIAL, AdoptingSerials.TAKEN)));
+        serials.forEach((serial, row) -> check.row(
+                row.line(),
+                RowChange.RowEffect.ADD,
+                () -> RowChange.of(serial.text())
+                        .with(GTIN, gtin + " · " + list.right.product().name())));
+        return list;
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.table.TextEncoding;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.util.function.ObjIntConsumer;
+import java.util.regex.Pattern;
+
+/** Reads a text with one serial in each line, without holding it. Refusals are thrown as {@link NotAdopted}. */
+final class SerialLines {
+    private static final int LINE_CHARACTERS_MAX = 1_000;
+    private static final int BUFFER_CHARACTERS = 16 << 10;
+    private static final int HEAD_BYTES = 8;
+    private static final Pattern COLUMNS = Pattern.compile("[,;\t\"]");
+
+    private final ObjIntConsumer<String> serials;
+    private final StringBuilder line = new StringBuilder();
+    private int number = 1;
+    private char previous;
+    private boolean begun;
+
+    /** @param serials gets each with the number of its line; a header and empty lines are left out */
+    SerialLines(ObjIntConsumer<String> serials) {
+        this.serials = serials;
+    }
+
+    void read(InputStream file) throws IOException {
+        InputStream bytes = new BufferedInputStream(file);
+        bytes.mark(HEAD_BYTES);
+        Charset charset = TextEncoding.unicodeOf(bytes.readNBytes(HEAD_BYTES));
+        bytes.reset();
+        Reader text = new InputStreamReader(bytes, charset);
+        char[] buffer = new char[BUFFER_CHARACTERS];
+        for (int read = text.read(buffer); read >= 0; read = text.read(buffer)) {
+            for (int at = 0; at < read; at++) {
+                take(buffer[at]);
+            }
+        }
+        endLine();
+    }
+
+    private void take(char next) {
+        if (next == '\r' || (next == '\n' && previous != '\r')) {
+            endLine();
+        } else if (next != '\n' && next != '\uFEFF' && line.append(next).length() > LINE_CHARACTERS_MAX) {
+            throw new NotAdopted(number, "serials.one-column");
+        }
+        previous = next;
+    }
+
+    private void endLine() {
+        String text = line.toString().strip();
+        if (COLUMNS.matcher(text).find()) {
+            throw new NotAdopted(number, "serials.one-column");
+        } else if (!text.isEmpty() && (begun || !SerialImporter.SERIAL_FIELD.isCalled(text))) {
+            serials.accept(text, number);
+        }
+        begun |= !text.isEmpty();
+        line.setLength(0);
+        number++;
+    }
+}

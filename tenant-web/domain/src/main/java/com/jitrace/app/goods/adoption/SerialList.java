@@ -1,0 +1,55 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.goods.serial.SerialSpread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.hibernate.Session;
+
+/** The serials of one product while they are read. Refusals are thrown as {@link NotAdopted}. */
+final class SerialList {
+    final AdoptionRights.Right right;
+    final SerialForm form;
+
+    /** The reader of a long list takes them out as it goes. */
+    final List<SerialRow> rows = new ArrayList<>();
+
+    private final SerialSpread spread = new SerialSpread();
+    private final Predicate<Code> isIssued;
+    private int count;
+
+    SerialList(AdoptionRights.Right right, SerialForm form, Predicate<Code> isIssued) {
+        this.right = right;
+        this.form = form;
+        this.isIssued = isIssued;
+    }
+
+    PrintedSerial add(int row, String cell) {
+        SerialRow serial = form.read(right.product().gtin(), row, cell.strip());
+        if (serial.text().length() >= Code.LENGTH
+                && LabelText.code(serial.text()).filter(isIssued).isPresent()) {
+            throw new NotAdopted(row, "serials.issued-code");
+        }
+        rows.add(serial);
+        spread.add(serial.text());
+        count++;
+        return new PrintedSerial(form.withGtin() ? right.product().gtin() : "", serial.text());
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** In a session on the brand's database. */
+    SerialList requireAllowed(Session session) {
+        if (count == 0) {
+            throw new NotAdopted(0, "table.empty");
+        }
+        right.require(session, form, spread, count);
+        return this;
+    }
+}

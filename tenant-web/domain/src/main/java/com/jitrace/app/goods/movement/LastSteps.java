@@ -1,0 +1,68 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Goods;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.hibernate.Session;
+
+/** The newest certified step of each of some items. */
+record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
+    private static final Set<String> CORRECTABLE =
+            Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
+
+    static LastSteps of(Session session, List<BatchItems> items) {
+        ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
+        items.forEach(some -> new EventRows(session)
+                .near(some.batch(), Run.Span.of(some), Long.MAX_VALUE)
+                .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
+        return new LastSteps(last.of(items));
+    }
+
+    boolean allAre(Predicate<ItemEvent> wanted) {
+        return parts.stream().allMatch(part -> part.value().filter(wanted).isPresent());
+    }
+
+    boolean canBeCorrected(long now) {
+        return allAre(
+                step -> CORRECTABLE.contains(step.act()) && EventTime.isRecent(Math.min(step.blockTime(), now), now));
+    }
+
+    /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
+    Optional<List<Reversal>> reversals(Session session) {
+        List<Reversal> all = new ArrayList<>();
+        for (List<ItemMap.Part<Optional<ItemEvent>>> ofEntry : StepRound.grouped(
+                        parts, part -> part.value().orElseThrow().entry())
+                .values()) {
+            ItemEvent step = ofEntry.getFirst().value().orElseThrow();
+            List<BatchItems> items = ItemLists.joined(ofEntry.stream().map(ItemMap.Part::items));
+            EntryName entry = EntryName.parse(step.entry());
+            if (step.viaUnit().isEmpty()) {
+                ItemLists.portions(items)
+                        .forEach(some -> all.add(new Reversal(
+                                entry, Optional.of(new Goods.Loose(some)), Pieces.ofItems(some), Pieces.NONE)));
+            } else if (new Units(session)
+                            .contents(step.viaUnit()).stream()
+                                    .mapToInt(row -> row.run().count())
+                                    .sum()
+                    == ItemLists.count(items)) {
+                all.add(new Reversal(
+                        entry, Optional.of(Goods.unit(step.viaUnit())), Pieces.ofItems(items), Pieces.NONE));
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(all);
+    }
+}

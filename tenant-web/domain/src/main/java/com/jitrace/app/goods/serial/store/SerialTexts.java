@@ -1,0 +1,99 @@
+package com.jitrace.app.goods.serial.store;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Opens the stored texts of serials. Each method works in a session on the brand's database. */
+@ApplicationScoped
+public class SerialTexts {
+    private static final String KEY_KIND = "serial key";
+    private static final int BRANDS_MAX = 1_000;
+    private static final int BLOCKS_MAX = 500;
+    private static final Duration KEPT_UNUSED = Duration.ofMinutes(10);
+
+    private record BlockName(String anchor, int number) {}
+
+    private final Cache<OrganisationId, SerialSecret> secrets = Caffeine.newBuilder()
+            .maximumSize(BRANDS_MAX)
+            .expireAfterAccess(KEPT_UNUSED)
+            .build();
+    private final Cache<BlockName, List<SerialRow>> blocks = Caffeine.newBuilder()
+            .maximumSize(BLOCKS_MAX)
+            .expireAfterAccess(KEPT_UNUSED)
+            .executor(Runnable::run)
+            .build();
+    private final Keyring keyring;
+
+    @Inject
+    SerialTexts(Keyring keyring) {
+        this.keyring = keyring;
+    }
+
+    /** Commit it before the secret is read, so that none is cached that is rolled back. */
+    public boolean createSecret(Session session, OrganisationId brand) {
+        Sql.of(
+                        "INSERT INTO serial_key (id, wrapped_key) VALUES (1, ?) ON DUPLICATE KEY UPDATE id = id",
+                        keyring.wrapSecret(session, brand, KEY_KIND, "", keyring.newBatchKey()))
+                .execute(session);
+        return true;
+    }
+
+    /** Empty for a brand that never adopted a serial. */
+    public Optional<SerialSecret> secret(Session session, OrganisationId brand) {
+        return Optional.ofNullable(secrets.getIfPresent(brand))
+                .or(() -> Sql.of("SELECT wrapped_key FROM serial_key")
+                        .first(session, row -> row.getBytes(1))
+                        .map(wrapped -> {
+                            SerialSecret secret =
+                                    new SerialSecret(keyring.unwrapSecret(session, brand, KEY_KIND, "", wrapped));
+                            secrets.put(brand, secret);
+                            return secret;
+                        }));
+    }
+
+    public List<SerialRow> block(Session session, OrganisationId brand, Adoption adoption, int number) {
+        return blocks.get(
+                new BlockName(adoption.anchor(), number),
+                name -> Objects.requireNonNull(
+                        blocks(session, brand, adoption, number, 1).get(number)));
+    }
+
+    /** By their numbers. */
+    public NavigableMap<Integer, List<SerialRow>> blocks(
+            Session session, OrganisationId brand, Adoption adoption, int first, int blocksMax) {
+        SerialSecret secret = secret(session, brand).orElseThrow();
+        NavigableMap<Integer, List<SerialRow>> all = new TreeMap<>();
+        Sql.of(
+                        "SELECT number, sealed FROM serial_block WHERE ref = ? AND number >= ? ORDER BY number LIMIT ?",
+                        adoption.ref(),
+                        first,
+                        blocksMax)
+                .list(session, row -> Map.entry(row.getInt(1), row.getBytes(2)))
+                .forEach(block -> all.put(block.getKey(), secret.open(adoption, block.getKey(), block.getValue())));
+        return all;
+    }
+
+    public SerialRow ofItem(Session session, OrganisationId brand, Adoption adoption, int index) {
+        return block(session, brand, adoption, index / SerialSecret.BLOCK_SERIALS)
+                .get(index % SerialSecret.BLOCK_SERIALS);
+    }
+
+    void remember(SerialSecret secret, Adoption adoption, int number, byte[] sealed) {
+        blocks.put(new BlockName(adoption.anchor(), number), secret.open(adoption, number, sealed));
+    }
+}

@@ -1,0 +1,119 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.adoption.ListingAdoptions;
+import com.jitrace.app.goods.adoption.PermittingSerials;
+import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Lists a brand's adopted serials, and the products that take them by EPCIS. */
+@Named
+@RequestScoped
+public class SerialsPage {
+    private static final int PAGES_MAX = 10_000;
+
+    private @Nullable List<ListingAdoptions.ListedAdoption> adoptions;
+    private @Nullable List<PermittingSerials.PermittedProduct> permits;
+    private String gtin = "";
+    private String partnerSerials = "0";
+    private boolean alone;
+    private boolean random;
+    private final ListingAdoptions listing;
+    private final PermittingSerials permitting;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    SerialsPage(ListingAdoptions listing, PermittingSerials permitting, CurrentUser user, Here here, Shell shell) {
+        this.listing = listing;
+        this.permitting = permitting;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public boolean isAdmin() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public List<ListingAdoptions.ListedAdoption> adoptions() {
+        if (adoptions == null) {
+            adoptions = listing.list((Math.min(here.pageNumber(), PAGES_MAX) - 1) * ListingAdoptions.ROWS_MAX);
+        }
+        return adoptions;
+    }
+
+    public boolean hasMore() {
+        return adoptions().size() == ListingAdoptions.ROWS_MAX;
+    }
+
+    public List<PermittingSerials.PermittedProduct> permits() {
+        if (permits == null) {
+            permits = permitting.all();
+        }
+        return permits;
+    }
+
+    public ImportOptions options() {
+        return SerialImporter.options(gtin, new SerialForm(!alone, random));
+    }
+
+    public @Nullable String permit() {
+        Optional<Integer> limit = WrittenNumber.count(partnerSerials.isBlank() ? "0" : partnerSerials);
+        if (limit.isEmpty()) {
+            return shell.refuseAt("limit", shell.say("serials.limit-form"));
+        }
+        return permitting.permit(gtin, random, limit.get())
+                ? shell.go("serials", "serials.permitted")
+                : shell.refuseAt("permitted", shell.say("order.unknown-product"));
+    }
+
+    public String withdraw(String product) {
+        return shell.go("serials", permitting.withdraw(product) ? "serials.withdrawn" : "order.unknown-product");
+    }
+
+    public String getGtin() {
+        return gtin;
+    }
+
+    public void setGtin(@Nullable String gtin) {
+        this.gtin = Objects.requireNonNullElse(gtin, "");
+    }
+
+    public String getPartnerSerials() {
+        return partnerSerials;
+    }
+
+    public void setPartnerSerials(@Nullable String partnerSerials) {
+        this.partnerSerials = Objects.requireNonNullElse(partnerSerials, "");
+    }
+
+    public boolean isAlone() {
+        return alone;
+    }
+
+    public void setAlone(boolean alone) {
+        this.alone = alone;
+    }
+
+    public boolean isRandom() {
+        return random;
+    }
+
+    public void setRandom(boolean random) {
+        this.random = random;
+    }
+}

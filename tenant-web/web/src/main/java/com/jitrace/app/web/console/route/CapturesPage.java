@@ -1,0 +1,97 @@
+package com.jitrace.app.web.console.route;
+
+import com.jitrace.app.exchange.epcis.capture.Capture;
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.goods.movement.MovementRoles;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the EPCIS documents whose events wait or were refused. */
+@Named
+@RequestScoped
+public class CapturesPage {
+    private static final int PAGES_MAX = 10_000;
+
+    private @Nullable List<HandlingOpenEvents.OpenDocument> documents;
+    private @Nullable List<String> customers;
+    private final HandlingOpenEvents handling;
+    private final UnitOfWork unitOfWork;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    CapturesPage(HandlingOpenEvents handling, UnitOfWork unitOfWork, Here here, Shell shell) {
+        this.handling = handling;
+        this.unitOfWork = unitOfWork;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<HandlingOpenEvents.OpenDocument> documents() {
+        if (documents == null) {
+            documents = handling.list((Math.min(here.pageNumber(), PAGES_MAX) - 1) * HandlingOpenEvents.DOCUMENTS_MAX);
+        }
+        return documents;
+    }
+
+    public boolean hasMore() {
+        return documents().size() == HandlingOpenEvents.DOCUMENTS_MAX;
+    }
+
+    public List<String> customers() {
+        if (customers == null) {
+            customers = handling.outsideCustomers();
+        }
+        return customers;
+    }
+
+    public String counts(HandlingOpenEvents.OpenDocument document) {
+        Capture capture = document.capture();
+        return shell.say("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored())
+                + (document.refused() == 0 ? "" : " " + shell.say("captures.refused", document.refused()));
+    }
+
+    public String cause(EventHold hold) {
+        return shell.say("routes.in-event", String.valueOf(hold.place()), shell.say("captures.cause." + hold.cause()));
+    }
+
+    /** The end of a text's key. */
+    public String stateOf(HandlingOpenEvents.OpenDocument document) {
+        if (document.capture().running()) {
+            return "running";
+        }
+        return document.needsPerson() ? "bad" : "wait";
+    }
+
+    /** What recording its shipments as sales would mean; "" if that is not offered. */
+    public String salesOffer(HandlingOpenEvents.OpenDocument document) {
+        return document.customers().isEmpty() || !MovementRoles.allow(unitOfWork, Act.SELL)
+                ? ""
+                : shell.say("captures.sell-how", String.join(", ", document.customers()));
+    }
+
+    public String run(String id) {
+        return shell.go("captures", handling.runAgain(id) ? "captures.started" : "captures.gone");
+    }
+
+    public String sell(String id) {
+        return shell.go("captures", handling.runAsSales(id) ? "captures.started" : "captures.gone");
+    }
+
+    public String dismiss(String id) {
+        return shell.go("captures", handling.dismiss(id) ? "captures.dismissed" : "captures.gone");
+    }
+
+    public String forget(String gln) {
+        handling.forgetCustomer(gln);
+        return shell.go("captures", "captures.forgotten");
+    }
+}

@@ -1,0 +1,219 @@
+package com.jitrace.app.web.rest.code;
+
+import com.jitrace.app.goods.adoption.AdoptingSerials;
+import com.jitrace.app.goods.adoption.ListingAdoptions;
+import com.jitrace.app.goods.adoption.PermittingSerials;
+import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.UploadingSerials;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Serials that JiTrace did not make. */
+@Path("adoptions")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class AdoptionsResource {
+    public record AdoptionRequest(
+            String gtin,
+
+            @Schema(description = "Up to 100,000, best in the order of packing")
+            List<String> serials,
+
+            @Schema(description = "Whether they are printed without a GTIN")
+            Optional<Boolean> alone,
+
+            @Schema(description = "States that they cannot be guessed")
+            Optional<Boolean> random) {}
+
+    public record AdoptionAnswer(
+            String batch,
+            String gtin,
+            int count,
+            boolean alone,
+            boolean random,
+
+            @Schema(description = "Whether the chain has the batch, so that its serials are found")
+            boolean certified,
+
+            long createdAt) {
+        static AdoptionAnswer of(ListingAdoptions.ListedAdoption listed) {
+            Adoption one = listed.adoption();
+            return new AdoptionAnswer(
+                    one.ref(),
+                    one.gtin(),
+                    one.count(),
+                    !one.withGtin(),
+                    !one.guessable(),
+                    listed.certified(),
+                    one.createdAt());
+        }
+    }
+
+    public record AdoptionStarted(String batch, String job, int count) {}
+
+    public record SerialPermitRequest(
+            String gtin,
+
+            @Schema(description = "States that the serials cannot be guessed")
+            Optional<Boolean> random,
+
+            @Schema(description = "How many the product's makers may adopt in all; none by default")
+            Optional<Long> partnerSerials) {}
+
+    public record SerialPermitAnswer(String gtin, boolean random, long partnerSerials, long usedByPartners) {}
+
+    @Inject
+    private AdoptingSerials adopting;
+
+    @Inject
+    private UploadingSerials uploading;
+
+    @Inject
+    private ImportingAtOnce importing;
+
+    @Inject
+    private ListingAdoptions listing;
+
+    @Inject
+    private PermittingSerials permitting;
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    @Operation(
+            operationId = "listAdoptions",
+            summary = "List the batches with adopted serials",
+            description = "Newest first.")
+    @APIResponseSchema(value = AdoptionAnswer[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(ListingAdoptions.ROWS_MAX, listing::list, AdoptionAnswer::of);
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "adoptSerials",
+            summary = "Adopt serials",
+            description = "The id is that of the new batch.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response adopt(AdoptionRequest request) {
+        return ListAnswer.of(adopting.adopt(
+                request.gtin(),
+                new SerialForm(!request.alone().orElse(false), request.random().orElse(false)),
+                request.serials()));
+    }
+
+    @POST
+    @Path("imports")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importSerials",
+            summary = "Adopt serials from CSV or XLSX",
+            description = "The columns are serial and gtin.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(@BeanParam SerialParameters said, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(importing.take(ignored.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
+    }
+
+    @POST
+    @Path("lists")
+    @Consumes("text/csv")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CODES)
+    @BodyLimit(mebibytes = 1024)
+    @Operation(
+            operationId = "uploadSerials",
+            summary = "Adopt up to ten million serials",
+            description = "One in each line. A job adopts all of them or none.")
+    @APIResponseSchema(value = AdoptionStarted.class, responseCode = "202")
+    public Response upload(@BeanParam SerialParameters said, InputStream list) throws IOException {
+        return switch (uploading.upload(said.gtin(), said.form(), list)) {
+            case ListOutcome.Stored stored ->
+                Response.accepted(new AdoptionStarted(
+                                stored.ids().getFirst(), stored.ids().getLast(), stored.added()))
+                        .build();
+            case ListOutcome.NotStored not -> {
+                // a client that is still sending would not read the answer
+                list.transferTo(OutputStream.nullOutputStream());
+                yield ListAnswer.refused(not.faults());
+            }
+        };
+    }
+
+    @GET
+    @Path("permits")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    @Operation(operationId = "listSerialPermits", summary = "List the products that take serials by EPCIS")
+    public List<SerialPermitAnswer> permits() {
+        return permitting.all().stream()
+                .map(one -> new SerialPermitAnswer(
+                        one.permit().gtin(),
+                        !one.permit().guessable(),
+                        one.permit().partnerSerialsMax(),
+                        one.usedByPartners()))
+                .toList();
+    }
+
+    @POST
+    @Path("permits")
+    @Consumes("application/json")
+    @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CODES)
+    @Operation(operationId = "permitSerials", summary = "Take a product's serials by EPCIS")
+    public List<SerialPermitAnswer> permit(SerialPermitRequest request) {
+        if (!permitting.permit(
+                request.gtin(),
+                request.random().orElse(false),
+                request.partnerSerials().orElse(0L))) {
+            throw Requests.wrongForm("gtin", "that of one of your products");
+        }
+        return permits();
+    }
+
+    @DELETE
+    @Path("permits")
+    @Allowed(Role.BRAND_ADMIN)
+    @NeedsScope(Scope.CODES)
+    @Operation(operationId = "withdrawSerialPermit", summary = "Stop taking a product's serials by EPCIS")
+    public List<SerialPermitAnswer> withdraw(@QueryParam("gtin") @DefaultValue("") String gtin) {
+        if (!permitting.withdraw(gtin)) {
+            throw Requests.wrongForm("gtin", "that of one of your products");
+        }
+        return permits();
+    }
+}
