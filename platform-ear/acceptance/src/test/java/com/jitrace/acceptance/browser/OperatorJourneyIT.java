@@ -4,8 +4,10 @@ import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,7 @@ class OperatorJourneyIT {
 
     @Test
     @Tag("deep-app")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void eachKindOfPartnerDoesItsDaysWorkInAnEmptyInstallation() throws IOException {
         try (PublicSite empty = PublicSite.open("presets");
                 Browser browser = empty.browser(site.playwright());
