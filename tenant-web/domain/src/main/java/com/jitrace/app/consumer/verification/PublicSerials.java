@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.AdoptionRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -24,7 +25,6 @@ public class PublicSerials {
     static final String GUESSABLE = "serial.guessable";
 
     private static final int GTINS_MAX = 10_000;
-    private static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
 
     private final Cache<String, OrganisationId> brands = Caffeine.newBuilder()
             .maximumSize(GTINS_MAX)
@@ -64,7 +64,8 @@ public class PublicSerials {
     public Optional<Adoption> weakestOf(OrganisationId brand, String gtin) {
         return databases.read(
                 brand,
-                session -> cache.get(session, WEAKEST, List.of(gtin), () -> AdoptedSerials.weakestOf(session, gtin)));
+                session -> cache.get(
+                        session, AdoptionRows.WEAKEST, List.of(gtin), () -> AdoptedSerials.weakestOf(session, gtin)));
     }
 
     /**

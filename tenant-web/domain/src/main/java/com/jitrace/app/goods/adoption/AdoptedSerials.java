@@ -31,7 +31,6 @@ public class AdoptedSerials {
             .toList();
 
     private static final long TREE_BYTES_MAX = 32L << 20;
-    private static final QueryCache.Query<Optional<Long>> ANCHOR = new QueryCache.Query<>("rm_lot");
 
     /**
      * Shows that a serial belongs to its item (docs/spec/proof.md).
@@ -115,7 +114,7 @@ public class AdoptedSerials {
     private Optional<Long> anchorLeaf(Session session, Adoption adoption) {
         return cache.get(
                 session,
-                ANCHOR,
+                CertifiedLot.LEAF,
                 List.of(adoption.anchor()),
                 () -> Optional.ofNullable(session.find(CertifiedLot.class, adoption.anchor()))
                         .map(CertifiedLot::leafIndex));

@@ -1,13 +1,17 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Optional;
 
 /** A production lot of one of this organisation's products; the chain has only a commitment to its number. */
 @Entity
 @Table(name = "rm_lot")
 public class CertifiedLot {
+    public static final QueryCache.Query<Optional<Long>> LEAF = new QueryCache.Query<>("rm_lot");
+
     @Id
     private String id;
 

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class HandlingOpenEvents {
-    public static final List<String> EXPORTED_TABLES = List.of("epcis_open", "epcis_customer");
+    public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomers.TABLE);
     public static final int DOCUMENTS_MAX = 20;
 
     private static final int REASONS_MAX = 5;

@@ -6,6 +6,8 @@ import org.hibernate.Session;
 
 /** The GLNs of customers that record nothing and that no brand lists, in the caller's session. A shipment to one is recorded as a sale. */
 public record OutsideCustomers(Session session) {
+    public static final String TABLE = "epcis_customer";
+
     public List<String> all() {
         return Sql.of("SELECT gln FROM epcis_customer ORDER BY gln").texts(session);
     }

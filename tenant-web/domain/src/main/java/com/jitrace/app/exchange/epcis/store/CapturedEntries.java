@@ -1,7 +1,9 @@
 package com.jitrace.app.exchange.epcis.store;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.outbox.Outbox;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +16,10 @@ import org.hibernate.Session;
 
 /** The entries that captured events caused, which must not become events a second time. */
 public record CapturedEntries(Session session, Outbox outbox) {
+    public static Term movementsKept(Duration kept) {
+        return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
+    }
+
     /** The names of the certified entries of these submissions, each with its submission. */
     public Map<String, Long> of(List<Long> submissions) {
         Map<String, Long> all = new HashMap<>();

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.hibernate.Session;
 /** The adoptions of a brand with their blocks and trees, in the caller's session. */
 public record AdoptionRows(Session session) {
     public static final List<String> EXPORTED_TABLES = List.of("serial_adoption");
+    public static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
 
     public void add(Adoption one) {
         Sql.of(
