@@ -1,5 +1,5 @@
 @param com.jitrace.app.text.Texts text
-@param java.util.List<com.jitrace.app.web.publicpage.ProofLinkPage> links
+@param java.util.List<com.jitrace.app.web.publicpage.prooflink.ProofLinkPage> links
 @param com.jitrace.app.web.template.LegalLinks legal
 <!DOCTYPE html>
 <html lang="${text.language().tag()}" dir="${text.language().direction()}">

@@ -170,7 +170,7 @@ public class ItemServlet extends HttpServlet {
                 .toList();
     }
 
-    static boolean wantsJson(HttpServletRequest request) {
+    public static boolean wantsJson(HttpServletRequest request) {
         String accept = header(request, "Accept");
         return "json".equals(request.getParameter("format"))
                 || (accept.contains("application/json") && !accept.contains("text/html"));

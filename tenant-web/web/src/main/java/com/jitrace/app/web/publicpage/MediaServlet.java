@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public class MediaServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     static final String FOR_EVER = "public, max-age=31536000, immutable";
-    static final String SMALL = "-640";
+    public static final String SMALL = "-640";
     private static final String PICTURE = "jpg";
     private static final Pattern PATH =
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9a-f]{64})(?:(-640)?\\.(jpg)|\\.(pdf|mp4|webm))");

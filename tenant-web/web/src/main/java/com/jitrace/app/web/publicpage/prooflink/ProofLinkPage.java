@@ -1,10 +1,11 @@
-package com.jitrace.app.web.publicpage;
+package com.jitrace.app.web.publicpage.prooflink;
 
 import com.jitrace.app.consumer.ownership.ShowingOwnership;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.web.publicpage.MediaServlet;
 import java.util.List;
 
 /** The data of a proof link's page. It does not show the code: a listing must not be enough to copy the label. */

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.publicpage;
+package com.jitrace.app.web.publicpage.prooflink;
 
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.consumer.ownership.ShowingOwnership;
@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.template.Templates;
 import com.jitrace.chain.merkle.Hash;
