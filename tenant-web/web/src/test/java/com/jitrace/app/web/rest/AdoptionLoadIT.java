@@ -116,7 +116,7 @@ class AdoptionLoadIT {
 
     private static long nanos(String product, String printed) {
         long begun = System.nanoTime();
-        HostReply reply = HostReply.get("id.test.example", "/api/v1/items/" + product + "/" + printed);
+        HostReply reply = HostReply.get("/api/v1/items/" + product + "/" + printed);
         long nanos = System.nanoTime() - begun;
         assertThat(reply.text()).contains("NOT_RELEASED", "codePath");
         return nanos;

@@ -14,6 +14,10 @@ public record HostReply(int status, String text) {
         return send("GET", host, path);
     }
 
+    public static HostReply get(String path) {
+        return get(URI.create(TestSite.url()).getAuthority(), path);
+    }
+
     /** The text has the headers too. */
     public static HostReply send(String method, String host, String path) {
         URI site = URI.create(TestSite.url());
