@@ -15,3 +15,7 @@ CREATE TABLE code_read (
 
 -- Stored answers with a receipt code.
 DELETE FROM idempotency WHERE body LIKE '%/m/#claim/%';
+
+-- Existing shops that a brand lists for a partner keep counting for the goods of the partner's other brands.
+ALTER TABLE site ADD COLUMN any_brand BOOLEAN NOT NULL DEFAULT FALSE;
+UPDATE site SET any_brand = TRUE WHERE party <> '' AND copied = 0;

@@ -25,7 +25,9 @@ INSERT INTO hidden_code_range (ref, first_index, last_index)
     COALESCE(CAST(JSON_EXTRACT(a.content, '$.first') AS SIGNED), 0),
     COALESCE(CAST(JSON_EXTRACT(a.content, '$.last') AS SIGNED), b.count - 1)
   FROM approval_request a JOIN code_batch b ON b.ref = a.subject
-  WHERE a.state = 'APPROVED' AND a.content LIKE '%"secret":1%';
+  WHERE a.state = 'APPROVED' AND (a.content LIKE '%"secret":1%'
+    -- in format 1, every CSV export has them
+    OR (a.kind = 'codes.export' AND a.content LIKE '%"format":"CSV"%' AND a.content NOT LIKE '%"secret":%'));
 
 -- Empty product_id and markets stand for all. Days are counted since 1970, in UTC.
 CREATE TABLE campaign (

@@ -96,8 +96,7 @@ record PageAddressesWalk(SharedSite site) {
 
     void askForPagesOfOtherRoles() throws IOException {
         Map<String, String> session = signIn("distributor");
-        for (String page :
-                List.of("products", "codes", "recalls", "partners", "organisations", "network", "platform")) {
+        for (String page : List.of("products", "codes", "recalls", "serials", "organisations", "network", "platform")) {
             assertThat(get(session, "/console/" + page + ".xhtml").statusCode())
                     .as(page)
                     .isEqualTo(403);

@@ -5,7 +5,6 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -65,7 +64,8 @@ public class ReplacingParts {
     }
 
     private Optional<IssuedItem> part(OwnableItem item, String scanned) {
-        return LabelText.code(scanned)
+        return codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
                 .flatMap(codeLookup::locate)
                 .filter(part -> part.brand().equals(item.issued().brand()));
     }

@@ -98,7 +98,7 @@ public class Searching {
                 .filter(item -> isKnown(item.ref(), item.index()))
                 .map(item -> new Hit(
                         Hit.Kind.ITEM,
-                        item.code().value(),
+                        item.ref() + "/" + item.index(),
                         text,
                         product(item.ref()),
                         LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()))

@@ -41,14 +41,27 @@ public class Sites {
                 .min(Comparator.comparing(site -> !site.editable()));
     }
 
-    /** The open site with this id or GLN that each brand lists for it. Empty if it handles the goods of one brand only. */
+    /** The open site with this id or GLN that each brand lists for it. Empty if it handles the goods of one brand only, or the site counts for any brand. */
     public Map<OrganisationId, Site> byBrand(OrganisationId self, String idOrGln) {
         List<Party> parties = partnerships.lasting(self);
         Map<OrganisationId, Site> sites = new HashMap<>();
         if (parties.size() > 1) {
             parties.forEach(party -> listed(party, isOpen(idOrGln)).forEach(site -> sites.put(party.tenant(), site)));
         }
-        return sites;
+        boolean forAnyBrand = sites.size() == 1
+                && parties.stream()
+                        .filter(party -> sites.containsKey(party.tenant()))
+                        .anyMatch(party -> isOnlyActive(party, parties)
+                                || !listed(party, Sql.of("any_brand AND ?", isOpen(idOrGln)))
+                                        .isEmpty());
+        return forAnyBrand ? Map.of() : sites;
+    }
+
+    private boolean isOnlyActive(Party party, List<Party> parties) {
+        return parties.stream()
+                .filter(one -> partnerships.state(one) == PartnershipState.ACTIVE)
+                .toList()
+                .equals(List.of(party));
     }
 
     /** The partner for which the brand itself lists an open site with this GLN; a partner could give its own shop a rival's. */

@@ -40,6 +40,7 @@ record Address(Optional<String> gtin, String serial) {
         }
         LabelText label = LabelText.of(text);
         Optional<PrintedSerial> exact = LabelText.printed(text)
+                .filter(serial -> !text.contains("://") || !text.contains(" "))
                 .filter(serial -> serial.hasGtin() && Code.read(label.serial()).isEmpty());
         if (exact.isPresent()) {
             return exact.map(serial -> new Address(Optional.of(serial.gtin()), serial.text()));

@@ -126,8 +126,9 @@ class AdoptedSerialsIT {
                         .post(
                                 "returns",
                                 Body.codes(scan("SN-1001"), scan("SN-1002")).in("DE-HH"))
-                        .faults())
-                .containsExactly("capture.unknown-code", "capture.unknown-code");
+                        .faultsWithSubjects())
+                .hasSize(2)
+                .allMatch(fault -> fault.endsWith(" capture.unknown-code"));
     }
 
     @Test

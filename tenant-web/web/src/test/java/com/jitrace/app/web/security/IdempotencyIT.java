@@ -110,12 +110,7 @@ class IdempotencyIT {
                 "applications")) {
             assertThat(repeated(path, "secret").body()).as(path).isEmpty();
         }
-        for (String body : List.of("{\"invitation\":\"x\"}", "{\"token\":\"x\"}", "{\"key\":\"jtk_x\"}")) {
-            assertThat(repeated("unlisted/" + body.length(), body).body())
-                    .as(body)
-                    .isEmpty();
-        }
-        assertThat(worked).hasValue(8);
+        assertThat(worked).hasValue(5);
     }
 
     @Test

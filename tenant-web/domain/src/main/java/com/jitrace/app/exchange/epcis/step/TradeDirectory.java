@@ -37,6 +37,7 @@ final class TradeDirectory {
 
     private final Set<String> gtins = new HashSet<>();
     private final Map<String, Site> ownSites = new HashMap<>();
+    private final Map<String, Site> sitesForAnyBrand = new HashMap<>();
     private final Map<OrganisationId, BrandSites> brands = new HashMap<>();
 
     TradeDirectory(Databases databases, Organisations organisations, Partners partners, OrganisationId self) {
@@ -45,6 +46,12 @@ final class TradeDirectory {
         for (Party party : organisations.parties(self)) {
             OrganisationId brand = party.tenant();
             List<Site> sites = partners.lasts(party) ? databases.read(brand, withGln) : List.of();
+            if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {
+                Sql forAnyBrand = Sql.of("any_brand AND closed = 0 AND gln <> '' AND party = ?", party.id());
+                databases
+                        .read(brand, session -> new SiteRows(session).where(forAnyBrand, Integer.MAX_VALUE))
+                        .forEach(site -> sitesForAnyBrand.put(site.gln(), site));
+            }
             gtins.addAll(databases.read(brand, Sql.of("SELECT gtin FROM product")::texts));
             brands.put(
                     brand,
@@ -79,7 +86,9 @@ final class TradeDirectory {
                         .flatMap(region -> PlaceInput.read(region, ""))
                 : Optional.ofNullable(ownSites.get(gln(uri)))
                         .map(PlaceInput::of)
-                        .or(() -> listedByEach(gln(uri), brandsOfGoods));
+                        .or(() -> listedByEach(gln(uri), brandsOfGoods))
+                        .or(() -> Optional.ofNullable(sitesForAnyBrand.get(gln(uri)))
+                                .map(PlaceInput::of));
     }
 
     private Optional<PlaceInput> listedByEach(String gln, Set<OrganisationId> brandsOfGoods) {

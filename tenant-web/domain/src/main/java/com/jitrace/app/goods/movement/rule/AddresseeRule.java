@@ -56,10 +56,12 @@ class AddresseeRule implements MovementRule {
                 .toList();
     }
 
+    /** A supplier that may authorise others is sent parts by them. */
     private boolean mayReceive(List<CertifiedAuthorisation> given) {
         return given.isEmpty()
                 || given.stream()
-                        .anyMatch(auth ->
-                                auth.lasts(clock.millis()) && auth.acts().contains(Act.RECEIVE.written()));
+                        .anyMatch(auth -> auth.lasts(clock.millis())
+                                && (auth.acts().contains(Act.RECEIVE.written())
+                                        || auth.acts().contains(Act.AUTHORISE.written())));
     }
 }

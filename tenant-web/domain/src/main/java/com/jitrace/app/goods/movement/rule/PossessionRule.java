@@ -9,6 +9,9 @@ import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
@@ -26,9 +29,13 @@ import org.hibernate.Session;
 @ApplicationScoped
 class PossessionRule implements MovementRule {
     private final FreshReads reads;
+    private final SerialIndex serials;
+    private final Databases databases;
 
     @Inject
-    PossessionRule(FreshReads reads) {
+    PossessionRule(FreshReads reads, SerialIndex serials, Databases databases) {
+        this.databases = databases;
+        this.serials = serials;
         this.reads = reads;
     }
 
@@ -46,14 +53,29 @@ class PossessionRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         List<BlockedGoods> blocked = new ArrayList<>();
         for (BrandShare share : movement.shares()) {
-            Pieces byNumbers =
-                    Pieces.ofItems(share.items()).without(movement.input().scanned());
-            if (!share.own() && !byNumbers.isEmpty()) {
+            if (share.own()) {
+                continue;
+            }
+            Pieces named = Pieces.ofItems(share.items());
+            Pieces byNumbers = named.without(movement.input().scanned())
+                    .or(guessable(share.party().tenant(), named));
+            if (!byNumbers.isEmpty()) {
                 blocked.addAll(reads.confirmed(
                         self, session -> ofOthers(session, share.party().id(), byNumbers)));
             }
         }
         return BlockedGoods.refusals(blocked);
+    }
+
+    /** A serial that can be guessed shows no more than an item number. */
+    private Pieces guessable(OrganisationId brand, Pieces named) {
+        return databases.read(
+                brand,
+                session -> Pieces.of(named.stretches().stream()
+                        .filter(some -> serials.adoption(session, some.ref())
+                                .filter(Adoption::guessable)
+                                .isPresent())
+                        .toList()));
     }
 
     /** The custodian of a sold item is its seller. */

@@ -142,6 +142,10 @@ public class SerialIndex {
                             session,
                             hidden.stream()
                                     .filter(one -> makers.makes(party.id(), one.productId()))
+                                    .filter(one -> adoption(session, one.ref())
+                                            .filter(list -> list.party().isEmpty()
+                                                    || list.party().equals(party.id()))
+                                            .isPresent())
                                     .toList(),
                             ItemState.ISSUED);
                 });

@@ -37,7 +37,7 @@ public class FirstSteps {
                 all.add(new FirstStep("product", products.productCount() > 0, "/console/product.xhtml"));
                 all.add(new FirstStep("codes", products.orderCount() > 0, "/console/codes.xhtml?open=order"));
             }
-            if (navigation.allows("partners")) {
+            if (navigation.allows("products") && navigation.allows("partners")) {
                 all.add(new FirstStep(
                         "partner",
                         names.parties().size() > names.ownParties().size(),

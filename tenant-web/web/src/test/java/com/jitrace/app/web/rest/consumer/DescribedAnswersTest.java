@@ -49,8 +49,9 @@ class DescribedAnswersTest {
         description.check(VerdictJson.of(withEverything(), Optional.empty(), Language.ENGLISH));
         Samples.Subject nothing = new Samples.Subject("", "", Optional.empty(), Optional.empty(), List.of());
         description.check(VerdictJson.of(Samples.of(State.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
-        // a proof needs a chain, which OwnersRestIT has
-        assertThat(description.neverSeen()).containsExactly("VerdictAnswer.proof");
+        // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials
+        assertThat(description.neverSeen())
+                .containsExactly("VerdictAnswer.possibleRecalls", "VerdictAnswer.proof", "VerdictAnswer.serial");
     }
 
     @Test

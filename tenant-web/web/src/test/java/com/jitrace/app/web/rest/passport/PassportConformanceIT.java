@@ -231,8 +231,8 @@ class PassportConformanceIT {
                 .contains("grossWeight");
         JsonObject own = MAKER.own(code);
         assertThat(own.getJsonArray("missing"))
-                .as("the example has no remaining capacity")
-                .hasToString("[\"capacity-now\"]");
+                .as("the example has no cell resistance and no remaining capacity")
+                .hasToString("[\"cell-resistance\",\"capacity-now\"]");
         assertThat(Stream.of("category", "mass", "power", "chemistry", "certified-energy")
                         .map(own.getJsonObject("values")::getString))
                 .containsExactly("EVBattery", "125.5", "7200", "LFP", "96.8");

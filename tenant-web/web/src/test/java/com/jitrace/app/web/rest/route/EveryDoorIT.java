@@ -247,7 +247,10 @@ class EveryDoorIT {
                             StoryStep.document(stolen).json().toString())
                     .expect(200);
             route.runToEnd();
-            assertThat(route.summary()).singleElement().asString().endsWith("RECORDED 1 [epcis.only-noted]");
+            assertThat(route.summary())
+                    .singleElement()
+                    .asString()
+                    .endsWith("RECORDED 1 [captures.counts, epcis.only-noted]");
         }
     }
 
