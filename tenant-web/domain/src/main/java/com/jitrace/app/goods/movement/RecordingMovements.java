@@ -50,6 +50,11 @@ public class RecordingMovements {
         this.attempts = attempts;
     }
 
+    /** For a caller that refuses a role before it reads the request. */
+    public void requireRightToRelease() {
+        MovementRoles.require(unitOfWork, Act.RELEASE);
+    }
+
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
         MovementRoles.require(unitOfWork, command);

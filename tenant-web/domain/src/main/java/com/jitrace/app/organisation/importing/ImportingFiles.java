@@ -73,9 +73,10 @@ public class ImportingFiles {
 
     /** The person's newest upload of the last day, unless that file is committed. */
     public Optional<StagedFile> unfinished() {
-        return staged(files -> files.newest(unitOfWork.user().accountId(), unitOfWork.now() - REMINDED_FOR.toMillis())
+        return staged(files -> files.newest(unitOfWork.user().accountId(), unitOfWork.now() - REMINDED_FOR.toMillis()))
                 .filter(importers::isVisible)
-                .filter(file -> files.committed(file, importers.of(file.kind())).isEmpty()));
+                .filter(file -> staged(files -> files.committed(file, importers.of(file.kind())))
+                        .isEmpty());
     }
 
     public ImportOutcome look(String id, FileCheck.Window window) {

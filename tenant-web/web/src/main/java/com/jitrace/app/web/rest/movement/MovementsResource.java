@@ -86,6 +86,7 @@ public class MovementsResource {
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
+        movements.requireRightToRelease();
         return answers.of(
                 movements.record(
                         new ReleaseGoods(request.selection(), request.lot(), where(request)), request.packValues()),
