@@ -176,12 +176,13 @@ class FaultyPacksTest {
         assertThat(provoke(method, SHORT, this::hang).cause()).isEqualTo("> 30 ms");
     }
 
-    static Set<String> calls() {
-        return CALLS.keySet();
+    static Stream<String> callsForLists() {
+        return CALLS.keySet().stream()
+                .filter(method -> !Set.of("labelVintage", "requiresQrCode").contains(method));
     }
 
     @ParameterizedTest
-    @MethodSource("calls")
+    @MethodSource("callsForLists")
     void tooMuchIsNotRead(String method) {
         assertThat(provoke(method, LONG, () -> Collections.nCopies(Integer.MAX_VALUE, ""))
                         .cause())
