@@ -124,7 +124,6 @@ final class Probes {
             Map.entry("/api/v1/packing-files", LINE),
             Map.entry("/api/v1/tags/{id}", "tags are found in the brand's own database: see TagsIT"),
             Map.entry("/api/v1/tiers", TIERS),
-            Map.entry("/api/v1/partnerships", RIVALS),
             Map.entry("/api/v1/partnerships/{party}/acceptances", RIVALS),
             Map.entry("/api/v1/partnerships/{party}/endings", RIVALS),
             Map.entry("/api/v1/tiers/{party}/code-access", RIVALS),
