@@ -111,10 +111,10 @@ class LeavingIT {
     void eachTableIsExportedOrLeftOutOnPurpose() {
         List<String> tables =
                 databases.of(TestOrganisation.brand(APPLICATION, "Tabled").id(), Sql.of("SHOW TABLES")::texts);
-        String secrets = "organisation_key|party_key|code_link|webhook.*|idempotency|owner_.*";
-        String asFiles = "picture|media_part";
-        String derived = "epcis_(counter|term|entry|capture|fault|pending|step|submission|subscription)|"
-                + "rm_.*|code_tree|picture_small|receiving_gate_count|security_head|media_space";
+        String secrets = "organisation_key|party_key|serial_key|code_link|webhook.*|idempotency|owner_.*";
+        String asFiles = "picture|media_part|serial_block";
+        String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
+                + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|media_space";
         String passing =
                 ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|route_file|sent_proposal";
         assertThat(tables)
