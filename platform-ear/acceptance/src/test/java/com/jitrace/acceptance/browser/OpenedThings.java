@@ -65,6 +65,7 @@ record OpenedThings(SharedSite site) {
                             .getAsString());
         }
         if (List.of("brand-admin", "brand-user").contains(role)) {
+            addresses.addAll(List.of("/console/serials.xhtml", "/console/captures.xhtml"));
             desk.open("products")
                     .upload("file", "wines.csv", "EAN,name,Price\n123,Brut,9.90\n")
                     .click("take-file");
