@@ -23,7 +23,7 @@ class KnownRightsTest {
         }
 
         @Override
-        public List<CertifiedAuthorisation> authorisations(Session session) {
+        public List<CertifiedAuthorisation> authorisationsForOwnGoods(Session session) {
             return List.of();
         }
     }
