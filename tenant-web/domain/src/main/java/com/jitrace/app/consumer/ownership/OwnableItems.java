@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.ownership;
 
-
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
