@@ -45,7 +45,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** The shop's entry by which the item is sold now. */
-    Optional<ItemEvent> recordedSale() {
+    public Optional<ItemEvent> recordedSale() {
         return verdict.events().reversed().stream()
                 .filter(event -> event.act().equals("sell"))
                 .findFirst()

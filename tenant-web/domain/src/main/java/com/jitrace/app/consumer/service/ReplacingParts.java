@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.service;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.account.Allowed;
@@ -59,8 +60,19 @@ public class ReplacingParts {
         ServiceEntry entry = entry(swap);
         return WritingServiceBooks.fault(item, entry)
                 .<SwappingParts.Outcome>map(fault -> new SwappingParts.NotSwapped("", fault.textKey()))
-                .orElseGet(() -> swapping.swap(
-                        swap, (session, swapped) -> books.insert(session, item, entry, swapped.submission())));
+                .orElseGet(() -> withLabels(swapping.swap(
+                        swap, (session, swapped) -> books.insert(session, item, entry, swapped.submission()))));
+    }
+
+    private SwappingParts.Outcome withLabels(SwappingParts.Outcome outcome) {
+        return outcome instanceof SwappingParts.NotSwapped not
+                ? new SwappingParts.NotSwapped(not.refusals().stream()
+                        .map(refusal -> Code.read(refusal.subject())
+                                .map(codeLookup::label)
+                                .map(refusal::withSubject)
+                                .orElse(refusal))
+                        .toList())
+                : outcome;
     }
 
     private Optional<IssuedItem> part(OwnableItem item, String scanned) {

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItems;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
@@ -65,7 +66,19 @@ public class WritingServiceBooks {
                 .flatMap(item -> partnerships
                         .lasting(unitOfWork.user().organisation(), item.issued().brand())
                         .map(party -> new OpenBook(item, party.id())))
-                .filter(book -> book.party().equals(book.item().brandParty()) || isWorkshop(book));
+                .filter(book -> book.party().equals(book.item().brandParty())
+                        || (isWorkshop(book) && showsPossession(book, scanned)));
+    }
+
+    /** A guessable serial counts only for the item's seller. Other workshops need the code from the buyer's receipt. */
+    private boolean showsPossession(OpenBook book, String scanned) {
+        IssuedItem item = book.item().issued();
+        return !codeLookup.isGuessable(item.ref())
+                || LabelText.code(scanned).equals(Optional.of(item.code()))
+                || book.item()
+                        .recordedSale()
+                        .filter(sale -> sale.author().equals(book.party()))
+                        .isPresent();
     }
 
     private boolean isWorkshop(OpenBook book) {

@@ -123,6 +123,10 @@ class IndexingSerials implements JobHandler {
         CommitmentTree codes = databases
                 .of(run.organisation(), session -> writer.codes(session, run.organisation(), adoption.ref()))
                 .tree(hashed -> Phase.COMMIT_CODES.report(run, adoption, hashed));
+        send(run, adoption, roots, codes);
+    }
+
+    private void send(JobRun run, Adoption adoption, List<Hash> roots, CommitmentTree codes) {
         databases.of(run.organisation(), session -> {
             run.passPointOfNoReturn(session);
             return writer.send(session, run.who(), adoption, roots, codes);

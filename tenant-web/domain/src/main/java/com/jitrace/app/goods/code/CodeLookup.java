@@ -60,7 +60,8 @@ public class CodeLookup {
 
     /**
      * The codes that an organisation's scanned or typed texts stand for: an issued code, else that of an adopted serial which it may know, else any
-     * well-formed code. Other texts are left out. Call it outside transactions.
+     * well-formed code. Other texts are left out. Call it outside transactions. In answers, name the item by its {@link #label}: the code behind a
+     * guessable serial opens a record that the serial does not.
      */
     public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
         Map<String, LabelText> labels = new HashMap<>();
@@ -94,6 +95,19 @@ public class CodeLookup {
     /** The item's adopted serial, if it has one; in a session on its brand's database. */
     public Optional<PrintedSerial> serial(Session session, IssuedItem item) {
         return batches.of(session, item.brand(), item.ref()).flatMap(batch -> batch.serial(session, item.index()));
+    }
+
+    /** What is printed on the item of this code: its adopted serial, else the code. Call it outside transactions. */
+    public String label(Code code) {
+        return batch(code.ref())
+                .flatMap(batch -> batch.serial(code))
+                .map(PrintedSerial::name)
+                .orElse(code.value());
+    }
+
+    /** Whether the batch's items have serials that can be guessed, so that a scan shows no possession. Call it outside transactions. */
+    public boolean isGuessable(String ref) {
+        return batch(ref).filter(KnownBatches.Batch::isGuessable).isPresent();
     }
 
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */

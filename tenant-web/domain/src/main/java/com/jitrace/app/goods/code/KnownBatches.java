@@ -51,6 +51,18 @@ class KnownBatches {
             return adoption.isPresent();
         }
 
+        boolean isGuessable() {
+            return adoption.filter(Adoption::guessable).isPresent();
+        }
+
+        /** Call it outside transactions. */
+        Optional<PrintedSerial> serial(Code code) {
+            return adoption.flatMap(any -> withCodes(codes -> codes.index(code)).stream()
+                            .boxed()
+                            .findFirst())
+                    .flatMap(index -> databases.read(facts.brand(), session -> serial(session, index)));
+        }
+
         Optional<PrintedSerial> serial(Session session, int index) {
             return adoption.map(one ->
                     one.serial(texts.ofItem(session, facts.brand(), one, index).text()));

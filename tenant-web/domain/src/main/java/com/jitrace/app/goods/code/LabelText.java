@@ -219,6 +219,14 @@ public record LabelText(
         return Code.read(of(seen).serial());
     }
 
+    /** The code or serial of a scan without its other parts, to call the item in an answer. Nothing is looked up. */
+    public static String shown(String seen, Function<Code, String> codeForm) {
+        return code(seen)
+                .map(codeForm)
+                .or(() -> printed(seen).map(PrintedSerial::text))
+                .orElse(seen);
+    }
+
     /** Whether the text is no code, but would be one on another keyboard. Nothing is looked up, so this tells nothing about issued codes. */
     public static boolean suggestsOtherKeyboard(String seen) {
         return code(seen).isEmpty() && !onOtherKeyboards(seen).isEmpty();

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.custody;
 
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -37,6 +38,12 @@ public class KnownItems {
                 .read(user.required().organisation(), typed)
                 .flatMap(codeLookup::locate)
                 .flatMap(item -> known(item.ref(), item.index()));
+    }
+
+    /** For further look-ups, not for showing: see {@link CodeLookup#label}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<Code> code(String typed) {
+        return codeLookup.read(user.required().organisation(), typed);
     }
 
     /** The item with this index in a batch, counted from 0. */

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
@@ -107,7 +109,8 @@ public record StepReport(FileCheck check, UnaryOperator<String> partyName) {
                         RowChange.of(
                                 goods.items().isEmpty()
                                         ? goods.units().getFirst()
-                                        : goods.items().getFirst().code().inFives()),
+                                        : LabelText.shown(
+                                                check.file().cell(step.row(), MovementColumns.CODE), Code::inFives)),
                         step.where())
                 .with(MovementColumns.AT, time(step))
                 .withAll(Map.of(), step.values());

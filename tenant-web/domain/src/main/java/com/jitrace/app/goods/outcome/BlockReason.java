@@ -12,6 +12,8 @@ public enum BlockReason {
     NOT_PRINTED_HERE,
     /** A partner that did not sell them names them by their numbers. */
     CODES_NEEDED,
+    /** A partner did not sell them, and their serials do not show that it has them. */
+    GUESSABLE_SERIAL,
     /** A buyer has registered them. */
     OWNED,
     CANCELLED,

@@ -152,7 +152,7 @@ class CheckingPackings {
                             .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))
                             .get(item.index()))
                     .ifPresent(lot -> refusals.putIfAbsent(
-                            one.step().row(), new Refusal(item.code().value(), "line.other-lot").withArguments(lot)));
+                            one.step().row(), new Refusal(label(item.code()), "line.other-lot").withArguments(lot)));
         }
         return refusals;
     }
@@ -173,7 +173,7 @@ class CheckingPackings {
     }
 
     /** The rules speak of ranges of item numbers, which no label shows. */
-    private static Refusal aboutOne(Refusal refusal, Code code) {
+    private Refusal aboutOne(Refusal refusal, Code code) {
         return refusal.blocked()
                 .filter(blocked -> blocked.goods().isItems())
                 .map(blocked -> new BlockedGoods(
@@ -185,11 +185,15 @@ class CheckingPackings {
                         blocked.other(),
                         blocked.remedy()))
                 .map(one -> new Refusal(
-                        code.value(), refusal.code(), Optional.of(one), refusal.region(), refusal.arguments()))
+                        label(code), refusal.code(), Optional.of(one), refusal.region(), refusal.arguments()))
                 .orElse(refusal);
     }
 
     Map<String, Code> read(List<String> scanned) {
         return visibleCodes.read(unitOfWork.user().organisation(), scanned);
+    }
+
+    String label(Code code) {
+        return visibleCodes.label(code);
     }
 }

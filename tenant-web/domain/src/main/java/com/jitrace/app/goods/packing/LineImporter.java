@@ -2,6 +2,7 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.StatedLots;
 import com.jitrace.app.goods.fileimport.StepReport;
@@ -137,7 +138,7 @@ public class LineImporter implements Importer {
                 item.line(),
                 RowEffect.ADD,
                 () -> ReleaseColumns.describe(
-                        RowChange.of(item.code().inFives())
+                        RowChange.of(LabelText.shown(check.file().cell(item.line(), LineFile.CODE), Code::inFives))
                                 .with(LineFile.CASE, item.inCase().value())
                                 .with(
                                         LineFile.PALLET,

@@ -54,6 +54,11 @@ public class PackingByScans {
         return unitOfWork.inOwnDatabase(session -> row(session).read());
     }
 
+    /** What is printed on the items of the open case. */
+    public List<String> labels(Station station) {
+        return station.items().stream().map(checking::label).toList();
+    }
+
     public List<Refusal> start(Station.Setup setup) {
         if (!MovementRoles.allow(unitOfWork, Act.RELEASE)) {
             return refused("line.no-right");

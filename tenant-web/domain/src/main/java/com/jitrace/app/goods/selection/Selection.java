@@ -7,6 +7,7 @@ import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Which items a user means. */
@@ -50,6 +51,10 @@ public sealed interface Selection {
 
         private static final int CODE_CHARACTERS = 20;
 
+        /** The line below a bar code, with a serial of any length. */
+        private static final Pattern PRINTED_LINE = Pattern.compile(
+                "\\(01\\) ?[0-9]{14}(?: ?\\(1[0157]\\) ?[^\\s()]+){0,4} ?\\(21\\) ?[^\\s()]+(?: ?\\(1[0157]\\) ?[^\\s()]+){0,4}");
+
         public Codes {
             typed = typed.stream().filter(code -> !code.isBlank()).toList();
         }
@@ -72,6 +77,7 @@ public sealed interface Selection {
             return (labels <= 1
                             && (Sscc.isMeant(part)
                                     || LabelText.of(part).serial().length() == CODE_CHARACTERS))
+                    || PRINTED_LINE.matcher(part.trim()).matches()
                     || part.replaceAll("\\s", "").length() <= CODE_CHARACTERS;
         }
     }

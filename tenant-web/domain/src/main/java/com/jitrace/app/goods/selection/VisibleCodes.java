@@ -76,6 +76,11 @@ public class VisibleCodes {
         return plain;
     }
 
+    /** See {@link CodeLookup#label}. */
+    public String label(Code code) {
+        return codeLookup.label(code);
+    }
+
     /** A batch, if this organisation works for its brand. */
     public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
         return codeLookup.findBatch(ref).filter(item -> worksFor(self, item.brand()));

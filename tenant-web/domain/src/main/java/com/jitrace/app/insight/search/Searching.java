@@ -55,9 +55,11 @@ public class Searching {
             return List.of();
         }
         Optional<Sscc> sscc = Sscc.read(text.text());
+        // one in 32 adopted serials of 20 characters has the form of a code
         Optional<Code> code = Code.read(text.code())
-                .map(typedCode ->
-                        codes.read(user.required().organisation(), text.text()).orElse(typedCode));
+                .filter(asCode -> codes.read(user.required().organisation(), text.text())
+                        .orElse(asCode)
+                        .equals(asCode));
         if (sscc.isEmpty() && code.isPresent()) {
             // the answer is the same whether the code exists or not; its page says what this organisation knows
             return List.of(new Hit(Hit.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
@@ -98,7 +100,7 @@ public class Searching {
                 .filter(item -> isKnown(item.ref(), item.index()))
                 .map(item -> new Hit(
                         Hit.Kind.ITEM,
-                        item.ref() + "/" + item.index(),
+                        codes.label(item.code()),
                         text,
                         product(item.ref()),
                         LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()))

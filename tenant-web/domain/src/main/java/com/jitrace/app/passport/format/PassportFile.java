@@ -1,6 +1,8 @@
 package com.jitrace.app.passport.format;
 
 import com.jitrace.app.extension.DeclaredPassport;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -137,6 +139,18 @@ public final class PassportFile {
         return ProductIdentifier.of(gtin, lot, code)
                 .map(ProductIdentifier::path)
                 .orElseGet(() -> "gtin=" + gtin + ", lot=" + lot + ", code=" + code);
+    }
+
+    /** The row's subject as it would be scanned, if it is an item with an adopted serial. */
+    public static String serialOf(FieldRow row, String otherwise) {
+        String code = row.text(CODE);
+        if (code.isEmpty()) {
+            return subjectOf(row, otherwise);
+        }
+        return Gtin.read(row.text(GTIN))
+                .flatMap(gtin -> PrintedSerial.of(gtin.value(), code))
+                .map(PrintedSerial::name)
+                .orElse(code);
     }
 
     /** Without its subject. */

@@ -12,7 +12,6 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
-import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Audience;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -65,8 +64,7 @@ public class GrantingPassportAccess {
      */
     public GrantOutcome grant(String holder, String audience, String subject, int days) {
         Caller.requireRecentFactor();
-        Optional<PassportSubject> covered = ProductIdentifier.read(subject)
-                .flatMap(named -> subjects.find(unitOfWork.user().organisation(), named));
+        Optional<PassportSubject> covered = subjects.find(unitOfWork.user().organisation(), subject);
         List<FieldFault> faults = new ArrayList<>();
         Optional<Grantor> grantor = grantors.of(unitOfWork.user());
         if (grantor.isEmpty()) {

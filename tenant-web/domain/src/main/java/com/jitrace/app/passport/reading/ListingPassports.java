@@ -108,8 +108,7 @@ public class ListingPassports {
     public Optional<OwnPassport> find(String identifier, String pack) {
         OrganisationId brand = unitOfWork.user().organisation();
         List<DeclaredPassport> types = declared.ofBrand(brand);
-        return ProductIdentifier.read(identifier)
-                .flatMap(named -> subjects.find(brand, named))
+        return subjects.find(brand, identifier)
                 .map(subject -> unitOfWork.inOwnDatabase(session -> {
                     String chosen =
                             versions.packOf(session, subject.productId()).orElse(pack);

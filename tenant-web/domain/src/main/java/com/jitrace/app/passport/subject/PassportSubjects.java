@@ -1,8 +1,10 @@
 package com.jitrace.app.passport.subject;
 
+import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -68,7 +70,27 @@ public class PassportSubjects {
                                 named.lot().isEmpty() ? Optional.of(model) : lot(session, model, named.lot())));
     }
 
-    /** The same for many identifiers, in few queries; those that name nothing are left out. */
+    /** The same for a typed or scanned text, which may be an adopted serial. */
+    public Optional<PassportSubject> find(OrganisationId brand, String typed) {
+        return ProductIdentifier.read(typed)
+                .flatMap(named -> find(brand, named))
+                .or(() -> Optional.ofNullable(ofSerials(brand, List.of(typed)).get(typed))
+                        .flatMap(named -> find(brand, named)));
+    }
+
+    /** The items of those texts that are adopted serials. */
+    public Map<String, ProductIdentifier> ofSerials(OrganisationId brand, List<String> texts) {
+        return databases.read(brand, AdoptedSerials::batches).isEmpty()
+                ? Map.of()
+                : codeLookup.read(brand, texts).entrySet().stream()
+                        .filter(one -> !LabelText.code(one.getKey()).equals(Optional.of(one.getValue())))
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                one -> new ProductIdentifier(
+                                        "", "", one.getValue().value())));
+    }
+
+    /** Finds a brand's subjects for many identifiers, in few queries; those that name nothing are left out. */
     public Map<ProductIdentifier, PassportSubject> findAll(OrganisationId brand, List<ProductIdentifier> identifiers) {
         Map<String, PassportSubject> byCode = new HashMap<>();
         codeLookup

@@ -111,8 +111,12 @@ public class PassportImporter implements Importer {
     private List<SubjectRow> locate(FileCheck check) {
         List<FieldRow> rows = check.wholeRows();
         String otherwise = check.options().text("subject");
+        Map<String, ProductIdentifier> adopted = subjects.ofSerials(
+                unitOfWork.user().organisation(),
+                rows.stream().map(row -> PassportFile.serialOf(row, otherwise)).toList());
         List<Optional<ProductIdentifier>> named = rows.stream()
-                .map(row -> ProductIdentifier.read(PassportFile.subjectOf(row, otherwise)))
+                .map(row -> Optional.ofNullable(adopted.get(PassportFile.serialOf(row, otherwise)))
+                        .or(() -> ProductIdentifier.read(PassportFile.subjectOf(row, otherwise))))
                 .toList();
         Map<ProductIdentifier, PassportSubject> found = subjects.findAll(
                 unitOfWork.user().organisation(),

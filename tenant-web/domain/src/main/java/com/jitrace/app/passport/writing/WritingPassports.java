@@ -10,7 +10,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
-import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
@@ -62,8 +61,7 @@ public class WritingPassports {
     public PassportOutcome write(String pack, PassportChange change, Language language) {
         return withType(
                 pack,
-                declared -> ProductIdentifier.read(change.subject())
-                        .flatMap(named -> subjects.find(unitOfWork.user().organisation(), named))
+                declared -> subjects.find(unitOfWork.user().organisation(), change.subject())
                         .map(subject -> outcome(
                                 store(declared, List.of(new Located(subject, change)), language, ImportRun.DIRECT)))
                         .orElseGet(() -> new PassportOutcome.NotWritten(List.of(unknown(change.subject())))));

@@ -84,16 +84,17 @@ class BenchReader {
         Map<ItemName, NamedPart> onBench = new LinkedHashMap<>();
         codes.stream()
                 .flatMap(code -> Stream.ofNullable(located.get(code)))
-                .forEach(part -> onBench.put(new ItemName(part.ref(), part.index()), NamedPart.of(part)));
+                .forEach(part -> onBench.put(new ItemName(part.ref(), part.index()), withLabel(part)));
         picked.forEach(part -> onBench.putIfAbsent(
                 part,
                 new NamedPart(
                         part.toString(), codeLookup.findBatch(part.batch()).orElseThrow(), part.index())));
+        Optional<NamedPart> built = named.map(located::get).map(this::withLabel);
         Set<String> own = Set.copyOf(lots.ownParties(self));
         AssemblySnapshot bench = unitOfWork.inDatabaseOf(
                 self,
                 session -> new AssemblySnapshot(
-                        named.map(located::get).map(found -> piece(session, own, NamedPart.of(found))),
+                        built.map(found -> piece(session, own, found)),
                         onBench.values().stream()
                                 .map(part -> piece(session, own, part))
                                 .toList(),
@@ -132,10 +133,10 @@ class BenchReader {
         return inside;
     }
 
-    private record NamedPart(String name, IssuedBatch batch, int index) {
-        static NamedPart of(IssuedItem item) {
-            return new NamedPart(item.code().value(), item.batch(), item.index());
-        }
+    private record NamedPart(String name, IssuedBatch batch, int index) {}
+
+    private NamedPart withLabel(IssuedItem item) {
+        return new NamedPart(codeLookup.label(item.code()), item.batch(), item.index());
     }
 
     private AssemblySnapshot.Piece piece(Session session, Set<String> own, NamedPart part) {

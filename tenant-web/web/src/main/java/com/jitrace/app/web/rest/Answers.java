@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -93,7 +94,7 @@ public final class Answers {
                 .map(one -> {
                     int count = one.goods().count();
                     String name = count == 1 && !sent.isEmpty()
-                            ? LabelText.of(sent.getFirst()).serial()
+                            ? LabelText.shown(sent.getFirst(), Code::value)
                             : refusal.subject();
                     return refusal.sentence(texts, name, count, one.other());
                 })

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.Crash;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -26,9 +29,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Serials that JiTrace did not make work in place of codes. */
 class AdoptedSerialsIT {
@@ -268,5 +274,43 @@ class AdoptedSerialsIT {
 
         TestGate.assertDecision(gate.scan(mark), "ACCEPT");
         assertThat(gate.scan(mark.replace("V77", "V78")).getString("decision")).isEqualTo("REJECT");
+    }
+
+    @Test
+    void theLineBelowABarCodeCanBeTypedWithItsBlanks() {
+        BRAND.adopted(gtin, Body.EMPTY, List.of("T-1", "T-2", "T-3"));
+        String typed = "(01) G (10) L7 (21) T-1\n(01)G(21)T-2 (01)G(21)T-3".replace("G", gtin);
+
+        assertThat(BRAND.admin
+                        .record(
+                                "releases",
+                                Body.of("codes", Selection.Codes.of(typed).typed()))
+                        .getInt("items"))
+                .isEqualTo(3);
+    }
+
+    /** Before and after the commits of the index and of the issue. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aKilledJobAdoptsItsListOnce(int place) throws Exception {
+        long before = codesLeft();
+        String job = BRAND.user
+                .csv("adoptions/lists?gtin=" + gtin, "K1", "K2")
+                .expect(202)
+                .object()
+                .getString("job");
+        Crash crash = new Crash(place, Set.of("IndexingSerials.indexPart", "IndexingSerials.send"));
+        crash.during(() -> APPLICATION.takeTurn(WorkKind.JOBS));
+        assertThat(crash.hasHappened()).isTrue();
+        assertThat(BRAND.admin.post("releases", Body.codes(scan("K1"))).faults())
+                .containsExactly("capture.unknown-code");
+
+        APPLICATION.clock().move(AdoptionLoadIT.LEASE);
+        APPLICATION.upkeep();
+        APPLICATION.settleAndPublish();
+
+        assertThat(BRAND.user.read("jobs/" + job).getString("state")).isEqualTo("DONE");
+        assertThat(codesLeft()).isEqualTo(before - 2);
+        BRAND.admin.record("releases", Body.codes(scan("K1"), scan("K2")));
     }
 }

@@ -38,7 +38,7 @@ class AdoptionLoadIT {
     private static final int SERIALS = TestSize.of("adoption.serials", 10_000_000, 200_000);
     private static final int CODES = 20_000;
     private static final int VERDICTS = 4_000;
-    private static final Duration LEASE = Duration.ofSeconds(151);
+    static final Duration LEASE = Duration.ofSeconds(151);
 
     private final TestBrand brand = TestBrand.licensed("Moving in", SERIALS + 3L * CODES * 10, Duration.ofDays(365));
     private final String gtin = brand.gtin("Tablets");

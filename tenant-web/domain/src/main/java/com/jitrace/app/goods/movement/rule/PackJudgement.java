@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Collects what packs say about the shares of one movement. */
@@ -43,15 +44,18 @@ final class PackJudgement {
     private final Movement movement;
     private final StepInput input;
     private final PackCalls calls;
+    private final Predicate<String> isGuessable;
     private final Set<Refusal> refusals = new LinkedHashSet<>();
     private final List<Ruling.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
 
-    PackJudgement(Movement movement, PackCalls calls) {
+    /** @param isGuessable of a batch */
+    PackJudgement(Movement movement, PackCalls calls, Predicate<String> isGuessable) {
         this.movement = movement;
         this.input = movement.input();
         this.calls = calls;
+        this.isGuessable = isGuessable;
     }
 
     void refuseFor(PackChoice missing) {
@@ -120,10 +124,7 @@ final class PackJudgement {
             ItemState state = group.run().state();
             if (state.status().equals(ItemState.SOLD)
                     && businessStep(group).orElseThrow().afterSale()) {
-                if (!share.own()
-                        && !input.scanned().contains(group.ref(), group.run().span())) {
-                    refusals.add(new Refusal("", "packs.scan-sold"));
-                }
+                withoutPossession(share, group).ifPresent(refusals::add);
             } else if (!isHeld(share, state)) {
                 refusals.add(blocked(
                         share.own() && state.status().equals(ItemState.SOLD) ? BlockReason.SOLD : BlockReason.NOT_HELD,
@@ -132,6 +133,19 @@ final class PackJudgement {
             }
         }
         return refusals.isEmpty();
+    }
+
+    /** The custodian of a sold item is its seller. */
+    private Optional<Refusal> withoutPossession(BrandShare share, ItemGroup sold) {
+        if (share.own()) {
+            return Optional.empty();
+        } else if (isGuessable.test(sold.ref())
+                && !sold.run().state().custodian().equals(share.party().id())) {
+            return Optional.of(blocked(BlockReason.GUESSABLE_SERIAL, sold, ""));
+        }
+        return input.scanned().contains(sold.ref(), sold.run().span())
+                ? Optional.empty()
+                : Optional.of(new Refusal("", "packs.scan-sold"));
     }
 
     /** The rule for custody has refused goods that are not released or received, unless that step is pending. */

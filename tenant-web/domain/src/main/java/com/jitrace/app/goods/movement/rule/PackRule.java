@@ -5,6 +5,7 @@ import com.jitrace.app.extension.EnabledPacks;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackChoice;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.Ruling;
@@ -28,9 +29,11 @@ class PackRule implements MovementRule {
     private final InstalledPacks installed;
     private final EnabledPacks packs;
     private final PackCalls calls;
+    private final CodeLookup codeLookup;
 
     @Inject
-    PackRule(PlannedGoods goods, InstalledPacks installed, EnabledPacks packs, PackCalls calls) {
+    PackRule(PlannedGoods goods, InstalledPacks installed, EnabledPacks packs, PackCalls calls, CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.goods = goods;
         this.installed = installed;
         this.packs = packs;
@@ -58,7 +61,7 @@ class PackRule implements MovementRule {
 
     @Override
     public Ruling judge(OrganisationId self, Movement movement) {
-        PackJudgement judgement = new PackJudgement(movement, calls);
+        PackJudgement judgement = new PackJudgement(movement, calls, codeLookup::isGuessable);
         for (BrandShare share : movement.shares()) {
             BrandPacks brand = packs.of(share.party().tenant());
             brand.missing().stream().filter(PackChoice::stopOnFailure).forEach(judgement::refuseFor);

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
@@ -9,9 +10,6 @@ import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.serial.Adoption;
-import com.jitrace.app.goods.serial.store.SerialIndex;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
@@ -20,22 +18,23 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
  * Item numbers are public, and the chain takes a return from any authorised partner. So a partner must send the codes of items that it does not
- * hold, was not sent and did not sell. Pending steps do not count, because the chain may refuse them.
+ * hold, was not sent and did not sell. Pending steps do not count, because the chain may refuse them. A serial that can be guessed shows no
+ * more than an item number.
  */
 @ApplicationScoped
 class PossessionRule implements MovementRule {
     private final FreshReads reads;
-    private final SerialIndex serials;
-    private final Databases databases;
+    private final CodeLookup codeLookup;
 
     @Inject
-    PossessionRule(FreshReads reads, SerialIndex serials, Databases databases) {
-        this.databases = databases;
-        this.serials = serials;
+    PossessionRule(FreshReads reads, CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.reads = reads;
     }
 
@@ -57,29 +56,22 @@ class PossessionRule implements MovementRule {
                 continue;
             }
             Pieces named = Pieces.ofItems(share.items());
+            Set<String> guessable =
+                    named.refs().stream().filter(codeLookup::isGuessable).collect(Collectors.toSet());
             Pieces byNumbers = named.without(movement.input().scanned())
-                    .or(guessable(share.party().tenant(), named));
+                    .or(Pieces.of(named.stretches().stream()
+                            .filter(some -> guessable.contains(some.ref()))
+                            .toList()));
             if (!byNumbers.isEmpty()) {
                 blocked.addAll(reads.confirmed(
-                        self, session -> ofOthers(session, share.party().id(), byNumbers)));
+                        self, session -> ofOthers(session, share.party().id(), byNumbers, guessable)));
             }
         }
         return BlockedGoods.refusals(blocked);
     }
 
-    /** A serial that can be guessed shows no more than an item number. */
-    private Pieces guessable(OrganisationId brand, Pieces named) {
-        return databases.read(
-                brand,
-                session -> Pieces.of(named.stretches().stream()
-                        .filter(some -> serials.adoption(session, some.ref())
-                                .filter(Adoption::guessable)
-                                .isPresent())
-                        .toList()));
-    }
-
     /** The custodian of a sold item is its seller. */
-    private static List<BlockedGoods> ofOthers(Session session, String party, Pieces named) {
+    private static List<BlockedGoods> ofOthers(Session session, String party, Pieces named, Set<String> guessable) {
         RunBuffer certified = new RunBuffer(session, RunTable.READ_MODEL);
         certified.preload(named.items());
         Pieces own = Pieces.of(named.stretches().stream()
@@ -91,7 +83,10 @@ class PossessionRule implements MovementRule {
         return named.without(own).stretches().stream()
                 .map(some -> NamedGoods.items(
                         some.ref(), some.span().first(), some.span().last()))
-                .map(goods -> BlockedGoods.of(BlockReason.CODES_NEEDED, goods, ""))
+                .map(goods -> BlockedGoods.of(
+                        guessable.contains(goods.ref()) ? BlockReason.GUESSABLE_SERIAL : BlockReason.CODES_NEEDED,
+                        goods,
+                        ""))
                 .toList();
     }
 }

@@ -8,7 +8,6 @@ import com.jitrace.app.consumer.service.WritingServiceBooks;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -78,7 +77,7 @@ public class ServicePage {
         return new ShownBook(
                 book,
                 care,
-                verdict.productAsReleased().map(ProductData::name).orElse(verdict.code()),
+                verdict.productAsReleased().map(ProductData::name).orElse(here.text("code")),
                 book.item().isStolen() || verdict.recall().isPresent()
                         ? wording.recorded() + " " + wording.advice()
                         : "",
@@ -120,12 +119,7 @@ public class ServicePage {
     private @Nullable String told(Optional<CareRefusal> refusal, String done) {
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))
-                : shell.go(
-                        "service?code="
-                                + LabelText.code(here.text("code"))
-                                        .orElseThrow()
-                                        .value(),
-                        done);
+                : shell.go("service?code=" + here.encoded(here.text("code")), done);
     }
 
     public String getKind() {

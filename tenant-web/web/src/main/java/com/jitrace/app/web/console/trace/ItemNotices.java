@@ -6,7 +6,6 @@ import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -48,8 +47,7 @@ public class ItemNotices {
         this.shell = shell;
     }
 
-    List<Said> of(String typed, String ref, int index, boolean recalled) {
-        Optional<Code> code = LabelText.code(typed);
+    List<Said> of(Optional<Code> code, String ref, int index, boolean recalled) {
         List<Said> all = new ArrayList<>();
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));

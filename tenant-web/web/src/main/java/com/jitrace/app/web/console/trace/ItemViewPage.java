@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.custody.GoodsAtHand;
 import com.jitrace.app.goods.custody.KnownItem;
 import com.jitrace.app.goods.custody.KnownItems;
@@ -178,7 +179,8 @@ public class ItemViewPage {
     public List<ItemNotices.Said> notices() {
         if (said == null) {
             said = located()
-                    .map(one -> notices.of(code, one.ref(), one.span().first(), isRecalled()))
+                    .map(one ->
+                            notices.of(items.code(code), one.ref(), one.span().first(), isRecalled()))
                     .orElse(List.of());
         }
         return said;
@@ -193,9 +195,9 @@ public class ItemViewPage {
         return !NAME.matcher(code).matches();
     }
 
-    /** The code in groups of five, if the address has it alone. */
+    /** The code in groups of five or the adopted serial, if the address has it. */
     public String shownCode() {
-        return Code.read(code).filter(read -> isItem()).map(Code::inFives).orElse("");
+        return isItem() && isCoded() ? LabelText.shown(code, Code::inFives) : "";
     }
 
     /** How often buyers checked it, as a sentence; "" when this organisation knows of no check. */

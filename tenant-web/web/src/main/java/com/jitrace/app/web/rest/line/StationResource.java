@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest.line;
 
-import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.packing.PackingByScans;
@@ -91,7 +90,7 @@ public class StationResource {
                 station.prompt(Texts.in(language.chosen())),
                 station.setup().itemsPerCase(),
                 station.setup().casesPerPallet(),
-                station.items().stream().map(Code::value).toList(),
+                packing.labels(station),
                 station.cases().stream().map(Sscc::value).toList(),
                 station.closed().stream().map(Sscc::value).toList());
     }

@@ -293,4 +293,20 @@ class PackRulesIT {
         assertThat(APPLICATION.the(ProductLabels.class).printedLines(BRAND.organisation.id(), bikes.gtin()))
                 .contains(List.of("Ride <safely> & far"));
     }
+
+    @Test
+    void onlyItsSellerRepairsAnItemByAGuessableSerial() {
+        Batch own = BRAND.adopted(bikes.gtin(), Body.EMPTY, List.of("FRAME-1", "FRAME-2"));
+        ADMIN.record("releases", own.all().and("lot", "L1").in("DE-HH"));
+        BRAND.partner().holds(own.all());
+        SHOP.record("sales", own.items(0, 0).in("DE-HH"));
+        BRAND.partner().delivers(own.items(1, 1));
+        ADMIN.record("receipts", own.items(1, 1).in("DE-HH"));
+        ADMIN.record("sales", own.items(1, 1).in("DE-HH"));
+
+        SHOP.record("steps", Body.codes("FRAME-1").in("DE-HH").and("step", "bike.repair"));
+        assertThat(SHOP.post("steps", Body.codes("FRAME-2").in("DE-HH").and("step", "bike.repair"))
+                        .faults())
+                .containsExactly("capture.guessable-serial");
+    }
 }

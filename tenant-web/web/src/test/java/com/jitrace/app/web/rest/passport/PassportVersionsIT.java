@@ -5,6 +5,7 @@ import static com.jitrace.app.web.rest.passport.TestBatteries.page;
 import static com.jitrace.app.web.testing.ApiClient.VISITOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.passport.reading.ReadingPassports;
 import com.jitrace.app.testing.TestApplication;
@@ -240,5 +241,19 @@ class PassportVersionsIT {
                 .contains("All items of Battery", "passports.row-without-code", "\"before\":\"14\"");
         assertThat(MAKER.own(batch.code(1)).getJsonObject("inherited").getString("capacity-now"))
                 .isEqualTo("14");
+    }
+
+    @Test
+    void anItemWithAnAdoptedSerialGetsItsOwnValues() {
+        Batch own = MAKER.brand().adopted(batch.gtin(), Body.EMPTY, List.of("B-1", "B-2"));
+
+        ADMIN.certified(ADMIN.csv("passports/imports", "gtin,code,mass", own.gtin() + ",B-1,4.25"));
+        ADMIN.certified(MAKER.send("(01)" + own.gtin() + "(21)B-2", Map.of("mass", "4.75")));
+
+        List<Code> codes = TestCodes.first(own.ref(), 2);
+        String pages = "/passport/01/" + own.gtin() + "/21/";
+        assertThat(ApiClient.VISITOR.get(pages + codes.get(0)).text()).contains("4.25");
+        assertThat(ApiClient.VISITOR.get(pages + codes.get(1)).text()).contains("4.75");
+        assertThat(ApiClient.VISITOR.get(pages + "B-1").text()).doesNotContain("4.25");
     }
 }
