@@ -89,6 +89,7 @@ class IsolationSweepIT {
     private static String unknownId(Kind kind, int length) {
         return switch (kind) {
             case CODE -> Batch.UNKNOWN_CODE;
+            case GTIN -> "09521234543213";
             case BATCH -> "ZZZZY";
             default -> "e".repeat(length);
         };
@@ -130,7 +131,12 @@ class IsolationSweepIT {
                 Reply reply = ask(OWN.brand.admin, probe, id);
                 assertThat(reply.status())
                         .as("%s: %s", id, reply.text())
-                        .isBetween(probe.path().endsWith("comparisons") ? 200 : 400, 499);
+                        .isBetween(
+                                probe.path().endsWith("comparisons")
+                                                || probe.path().contains("/dry-runs/")
+                                        ? 200
+                                        : 400,
+                                499);
             }
         });
     }

@@ -24,6 +24,9 @@ import java.util.Map;
 final class OwnedIds {
     enum Kind {
         PRODUCT,
+        GTIN,
+        SKU,
+        SERIAL,
         BATCH,
         JOB,
         APPROVAL,
@@ -56,6 +59,7 @@ final class OwnedIds {
         admin = brand.admin;
         batch = brand.released(brand.product(name + " wine"), 20);
         addGoods(name);
+        addOwnNumbers(name);
         addFiles(name);
         addParts(name);
         takeFirst(Kind.JOB, "jobs");
@@ -90,6 +94,18 @@ final class OwnedIds {
                         List.of(),
                         new Answered("en", "{}", new byte[0]));
         takeFirst(Kind.REPORT, "reports");
+    }
+
+    private void addOwnNumbers(String name) {
+        ids.put(Kind.GTIN, batch.gtin());
+        String number = "N-" + batch.ref();
+        ids.put(Kind.SKU, number);
+        ids.put(Kind.SERIAL, number);
+        succeeded(admin.post(
+                "products",
+                Body.of("gtin", batch.gtin()).and("name", name + " wine").and("sku", number)));
+        succeeded(admin.post("adoptions/permits", Body.of("gtin", batch.gtin()).and("partnerSerials", 10)));
+        brand.adopted(batch.gtin(), Body.EMPTY, List.of(number));
     }
 
     private void addFiles(String name) {

@@ -46,13 +46,6 @@ final class Probes {
             Map.entry("/api/v1/signing-requests/{id}", OWN_KEY),
             Map.entry("/api/v1/signing-requests/{id}/signature", OWN_KEY),
             Map.entry("/api/v1/thresholds", "names nothing"),
-            Map.entry("/api/v1/adoptions", "finds products and partners only among the caller's brands"),
-            Map.entry("/api/v1/adoptions/imports", "finds products and partners only among the caller's brands"),
-            Map.entry("/api/v1/adoptions/lists", "finds products and partners only among the caller's brands"),
-            Map.entry("/api/v1/adoptions/permits", "finds products and partners only among the caller's brands"),
-            Map.entry("/api/v1/dry-runs/adoptions", "finds products and partners only among the caller's brands"),
-            Map.entry("/api/v1/code-orders", "names only its own products"),
-            Map.entry("/api/v1/dry-runs/code-orders", "names only its own products"),
             Map.entry("/api/v1/campaigns", "CampaignsIT tries it as another brand"),
             Map.entry("/api/v1/campaigns/{id}", "CampaignsIT tries it as another brand"),
             Map.entry("/api/v1/campaigns/{id}/vouchers", "CampaignsIT tries it as another brand"),
@@ -196,6 +189,18 @@ final class Probes {
                     "{\"gtin\":\"OWN-NUMBER\",\"name\":\"x\",\"media\":[{\"sha256\":\"ID\",\"title\":\"x\",\"language\":\"en\"}]}",
                     Kind.FILE),
             post("/api/v1/batches", "{\"product\":\"ID\",\"count\":1}", Kind.PRODUCT),
+            post("/api/v1/adoptions", "{\"gtin\":\"ID\",\"serials\":[\"1\"]}", Kind.GTIN),
+            post("/api/v1/adoptions/permits", "{\"gtin\":\"ID\"}", Kind.GTIN),
+            new Probe("DELETE", "/api/v1/adoptions/permits", "/api/v1/adoptions/permits?gtin=ID", JSON, "", Kind.GTIN),
+            csv("/api/v1/adoptions/lists?gtin=ID", "1", Kind.GTIN),
+            csv("/api/v1/adoptions/imports", "gtin,serial\nID,1", Kind.GTIN),
+            csv("/api/v1/dry-runs/adoptions", "gtin,serial\nID,1", Kind.GTIN),
+            csv("/api/v1/code-orders", "gtin,quantity\nID,1", Kind.GTIN),
+            csv("/api/v1/code-orders", "sku,quantity\nID,1", Kind.SKU),
+            csv("/api/v1/code-orders?format=CSV&printer=ID", "gtin,quantity\nOWN-NUMBER,1", Kind.PARTY),
+            csv("/api/v1/dry-runs/code-orders", "gtin,quantity\nID,1", Kind.GTIN),
+            csv("/api/v1/dry-runs/code-orders", "sku,quantity\nID,1", Kind.SKU),
+            post("/api/v1/releases", "{\"codes\":[\"ID\"]}", Kind.SERIAL),
             get("/api/v1/parts/{product}", Kind.PRODUCT),
             post("/api/v1/parts/{product}", "{\"tracing\":\"PIECE\"}", Kind.PRODUCT),
             post(
@@ -346,5 +351,9 @@ final class Probes {
 
     private static Probe post(String row, String body, Kind kind) {
         return new Probe("POST", row, row.replaceAll("\\{[a-z0-9]+}", "ID"), JSON, body, kind);
+    }
+
+    private static Probe csv(String path, String body, Kind kind) {
+        return new Probe("POST", path.split("\\?", 2)[0], path, "text/csv", body, kind);
     }
 }
