@@ -54,6 +54,7 @@ final class ProductWalk {
     private void describe(Desk brand) {
         brand.fill("product-gtin", site.gtin(NUMBER))
                 .fill("product-name", NAME)
+                .fill("product-sku", "HH-21")
                 .choose("attribute-wine.kind", "red")
                 .fill("attribute-wine.alcohol", "13.5")
                 .fill("attribute-wine.volume", "750")
@@ -102,7 +103,9 @@ final class ProductWalk {
     private void translate(String item) {
         Desk brand = office.brandAt("products").fill("any-code", "helan ho").click("hit");
         assertThat(brand.page().getByTestId("version").first()).hasText("2");
+        assertThat(brand.page().getByTestId("sku")).hasText("HH-21");
         brand.click("change-product")
+                .fill("product-sku", "HH-22")
                 .click("remove-file")
                 .fill("name-zh-CN", "贺兰红")
                 .click("keep-draft")
@@ -111,6 +114,7 @@ final class ProductWalk {
         assertThat(brand.page().frameLocator("iframe").locator("body")).containsText("贺兰红", BrandOffice.SOON);
         assertThat(office.check(item + "?lang=zh-CN")).doesNotContain("贺兰红");
         brand.click("save-product").isTold("the new version");
+        assertThat(office.product(NUMBER).get("sku").getAsString()).isEqualTo("HH-22");
         assertThat(brand.page().getByTestId("draft")).hasCount(0);
         office.program.settle();
         assertThat(office.check(item + "?lang=zh-CN")).contains("贺兰红");

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,6 +45,16 @@ public class Catalogue {
     /** The product with this GTIN, in any of its spellings. */
     public Optional<Product> withGtin(OrganisationId brand, String gtin) {
         return Gtin.read(gtin).flatMap(read -> databases.of(brand, session -> Versions.product(session, read)));
+    }
+
+    /** Why the product with this GTIN should not get this SKU. */
+    public Optional<FieldFault> skuFault(OrganisationId brand, String gtin, String sku) {
+        if (sku.length() > Product.SKU_CHARACTERS_MAX) {
+            return Optional.of(FieldFault.of("sku", "product.sku-length", Product.SKU_CHARACTERS_MAX));
+        }
+        return withSku(brand, sku)
+                .filter(other -> !Gtin.read(gtin).equals(Gtin.read(other.gtin())))
+                .map(other -> FieldFault.of("sku", "product.sku-taken", other.name()));
     }
 
     /** The product with this SKU; empty also if several have it. */

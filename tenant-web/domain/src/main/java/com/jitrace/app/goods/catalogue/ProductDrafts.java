@@ -47,6 +47,25 @@ public class ProductDrafts {
                 .findFirst();
     }
 
+    /** The SKU is the brand's own, so it is kept beside the sheet, which becomes public. */
+    public Optional<String> sku(String gtin) {
+        return databases
+                .read(
+                        user.required().organisation(),
+                        Sql.of("SELECT sku FROM product_draft WHERE gtin = ? AND sku IS NOT NULL", Sql.ascii(gtin))
+                                ::texts)
+                .stream()
+                .findFirst();
+    }
+
+    public void setSku(String gtin, String sku) {
+        databases.of(user.required().organisation(), session -> {
+            Sql.of("UPDATE product_draft SET sku = ? WHERE gtin = ?", sku, Sql.ascii(gtin))
+                    .execute(session);
+            return true;
+        });
+    }
+
     public void discard(String gtin) {
         databases.of(user.required().organisation(), session -> {
             Sql.of("DELETE FROM product_draft WHERE gtin = ?", Sql.ascii(gtin)).execute(session);

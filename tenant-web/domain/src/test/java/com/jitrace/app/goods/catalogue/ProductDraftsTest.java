@@ -67,4 +67,19 @@ class ProductDraftsTest {
                         "{\"attributes\":{},\"description\":\"Green\",\"name\":\"Mountain tea\",\"signs\":[\"Seal\"]}");
         APPLICATION.settle();
     }
+
+    @Test
+    void aDraftKeepsItsSkuApartFromTheProducts() {
+        String gtin = published().gtin();
+        TEA.asBrand(() -> describing.setSku(gtin, "TEA-1"));
+        TEA.asBrand(() -> describing.keepAsDraft(form(gtin, "Drafted tea"), Map.of()));
+        assertThat(TEA.asBrand(() -> drafts.sku(gtin))).isEmpty();
+
+        assertThat(TEA.asBrand(() -> {
+                    drafts.setSku(gtin, "茶-2");
+                    return drafts.sku(gtin);
+                }))
+                .contains("茶-2");
+        assertThat(published().sku()).isEqualTo("TEA-1");
+    }
 }

@@ -67,6 +67,7 @@ public class ProductPage implements Serializable {
 
     private String id = "";
     private String gtin = "";
+    private String sku = "";
     private String name = "";
     private String description = "";
     private String signs = "";
@@ -95,6 +96,9 @@ public class ProductPage implements Serializable {
         gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
         Optional<ProductData> draft = isEditing() ? drafts.find(gtin) : Optional.empty();
         drafted = draft.isPresent() ? gtin : "";
+        sku = draft.flatMap(any -> drafts.sku(gtin))
+                .or(() -> known.map(Product::sku))
+                .orElse("");
         draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
         if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
             gtin = describing.firstGtin();
@@ -147,8 +151,8 @@ public class ProductPage implements Serializable {
     public @Nullable String save() {
         return send(describing::take, described -> {
             drafts.discard(drafted);
-            return shell.go(
-                    "products", described.products() > 0 ? "product.saved" : "products.nothing-new", name.strip());
+            String withoutVersion = describing.setSku(gtin, sku) ? "product.sku-saved" : "products.nothing-new";
+            return shell.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
         });
     }
 
@@ -156,6 +160,7 @@ public class ProductPage implements Serializable {
     public @Nullable String keep() {
         return send(describing::keepAsDraft, kept -> {
             String now = Gtin.read(gtin).orElseThrow().value();
+            drafts.setSku(now, sku);
             if (!now.equals(drafted)) {
                 drafts.discard(drafted);
             }
@@ -168,7 +173,9 @@ public class ProductPage implements Serializable {
             Function<DescribingProducts.Described, String> next) {
         // also uploads a file that was chosen but not added yet
         boolean complete = pictures.finish() & files.finish();
-        if (!complete) {
+        Optional<FieldFault> skuFault = catalogue.skuFault(user.required().organisation(), gtin, sku);
+        skuFault.ifPresent(fault -> shell.refuseAt("sku", fault.in(shell.text())));
+        if (!complete || skuFault.isPresent()) {
             return null;
         }
         ProductForm draft = new ProductForm(
@@ -301,6 +308,14 @@ public class ProductPage implements Serializable {
 
     public void setGtin(@Nullable String gtin) {
         this.gtin = text(gtin);
+    }
+
+    public String getSku() {
+        return sku;
+    }
+
+    public void setSku(@Nullable String sku) {
+        this.sku = text(sku).strip();
     }
 
     public String getName() {
