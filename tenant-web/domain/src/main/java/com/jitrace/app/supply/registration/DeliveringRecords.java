@@ -59,6 +59,15 @@ public class DeliveringRecords implements PreSubmitDelivery {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
+        if (databases
+                .read(
+                        from,
+                        session -> session.createQuery("select r.ref from StoredRecord r", String.class)
+                                .setMaxResults(1)
+                                .list())
+                .isEmpty()) {
+            return;
+        }
         for (Statement statement : statements) {
             if (statement instanceof Ship ship) {
                 deliver(from, tenant, ship);
