@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,7 +42,7 @@ public class FollowingChanges {
                 (SELECT MAX(due_at) FROM owner_message WHERE state = 'PUSHED'), (SELECT MAX(id) FROM owner_message),
               (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
-              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?))""";
+              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?), ?)""";
 
     private static final String OF_OPERATORS = """
             SELECT CONCAT_WS('/',
@@ -62,9 +63,11 @@ public class FollowingChanges {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final Instance<FollowedTable> tables;
 
     @Inject
-    FollowingChanges(Databases databases, CurrentUser user, Clock clock) {
+    FollowingChanges(Databases databases, CurrentUser user, Clock clock, Instance<FollowedTable> tables) {
+        this.tables = tables;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
@@ -76,7 +79,14 @@ public class FollowingChanges {
         String own = databases
                 .of(
                         who.organisation(),
-                        Sql.of(OWN, Duration.ofMillis(clock.millis()).toDays())::texts)
+                        Sql.of(
+                                OWN,
+                                Duration.ofMillis(clock.millis()).toDays(),
+                                Sql.joined(
+                                        ", ",
+                                        tables.stream()
+                                                .map(FollowedTable::stamp)
+                                                .toList()))::texts)
                 .getFirst();
         return who.has(Role.OPERATOR)
                 ? own + "/" + databases.control(Sql.of(OF_OPERATORS)::texts).getFirst()

@@ -1,13 +1,15 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.insight.numbers.FollowedTable;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 
 /** Ends a capture and publishes that, in the caller's transaction. */
 @ApplicationScoped
-class CaptureEndings {
+class CaptureEndings implements FollowedTable {
     private final Events events;
     private final Clock clock;
 
@@ -31,5 +33,11 @@ class CaptureEndings {
                             capture.waiting(),
                             account));
         }
+    }
+
+    @Override
+    public Sql stamp() {
+        return Sql.of(
+                "CONCAT_WS('.', (SELECT MAX(finished_at) FROM epcis_capture WHERE state = 'ENDED'), (SELECT COUNT(*) FROM epcis_capture WHERE state IN ('NEW', 'PLANNED', 'STORED')))");
     }
 }

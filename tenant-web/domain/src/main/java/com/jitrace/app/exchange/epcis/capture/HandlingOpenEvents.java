@@ -87,6 +87,13 @@ public class HandlingOpenEvents {
                 }));
     }
 
+    /** The GLNs that {@link #runAsSales} would take. */
+    public List<String> unlistedCustomers(String capture) {
+        return unitOfWork.inOwnDatabase(session -> CaptureRows.of(session, capture)
+                .map(HandlingOpenEvents::unlisted)
+                .orElse(List.of()));
+    }
+
     private static List<String> unlisted(CaptureRows rows) {
         return Sql.of(
                         "SELECT DISTINCT subject FROM epcis_open WHERE capture = ? AND cause = 'UNLISTED' ORDER BY 1",

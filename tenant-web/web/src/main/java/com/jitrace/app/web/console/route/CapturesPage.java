@@ -71,11 +71,16 @@ public class CapturesPage {
         return document.needsPerson() ? "bad" : "wait";
     }
 
-    /** What recording its shipments as sales would mean; "" if that is not offered. */
-    public String salesOffer(HandlingOpenEvents.OpenDocument document) {
-        return document.customers().isEmpty() || !MovementRoles.allow(unitOfWork, Act.SELL)
-                ? ""
-                : shell.say("captures.sell-how", String.join(", ", document.customers()));
+    public boolean offersSales(HandlingOpenEvents.OpenDocument document) {
+        return !document.customers().isEmpty() && MovementRoles.allow(unitOfWork, Act.SELL);
+    }
+
+    /** What it means to record the shipments of the document in the address as sales. */
+    public String salesMeaning() {
+        List<String> unlisted = handling.unlistedCustomers(here.text("id"));
+        return unlisted.isEmpty()
+                ? shell.say("captures.gone")
+                : shell.say("captures.sell-how", String.join(", ", unlisted));
     }
 
     public String run(String id) {
