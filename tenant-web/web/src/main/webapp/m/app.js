@@ -5,7 +5,7 @@ import {answer, button, explain, flat, h, icon, loadWords, Refusal, say} from '.
 
 /** The screens of each file in screens/, which is loaded when one of them is opened. */
 const SCREENS = {
-  check: ['check'], claim: ['claim'], dispute: ['dispute'], give: ['give'], home: ['home'], item: ['item', 'stolen', 'veto'], items: ['items'],
+  check: ['check'], claim: ['claim'], dispute: ['dispute'], drive: ['drive'], give: ['give'], home: ['home'], item: ['item', 'stolen', 'veto'], items: ['items'],
   key: ['key'], messages: ['messages', 'mail'], recover: ['recover'], restore: ['restore'], share: ['share'], take: ['take'], visit: ['visit'], work: ['work'],
 };
 const fileOf = name => Object.keys(SCREENS).find(file => SCREENS[file].includes(name));

@@ -3,8 +3,8 @@ const CACHE = 'jitrace-app', NETWORK_MILLIS_MAX = 4000;
 const FILES = ['', 'app.css', 'icon.svg', 'words?lang=en', 'words?lang=zh-CN',
   ...['app', 'ui', 'store', 'server', 'keys', 'keeper', 'shelf', 'owned', 'scanner', 'place', 'outbox', 'pack-fields', 'recalls'].map(name => name + '.js'),
   ...['home', 'claim', 'dispute', 'items', 'give', 'take', 'share', 'key', 'recover', 'check', 'work'].map(name => `screens/${name}.js`),
-  ...['browser', 'older-browsers', 'open-matters', 'standing', 'push', 'care'].map(name => name + '.js'),
-  ...['item', 'messages', 'restore', 'sheet', 'first-key', 'visit'].map(name => `screens/${name}.js`),
+  ...['browser', 'older-browsers', 'open-matters', 'standing', 'push', 'care', 'trips'].map(name => name + '.js'),
+  ...['item', 'messages', 'restore', 'sheet', 'first-key', 'visit', 'drive'].map(name => `screens/${name}.js`),
 ].map(file => '/m/' + file).concat('/static/verifier.js', '/static/icons.svg', '/static/label-text.js');
 /** A megabyte, so it is kept only for those who work with the app. */
 const READER = ['/m/code-reader.js', '/static/code-reader.js', '/static/zxing-reader.js', '/static/zxing-reader.wasm'];

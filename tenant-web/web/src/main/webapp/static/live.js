@@ -11,6 +11,8 @@
   const app = document.querySelector('.app');
   if (!app.dataset.stamp) return;
   const [newer, paused] = document.querySelector('.newer').children;
+  const transport = /[?&](transport=\w+)/.exec(app.dataset.here);
+  const pulse = transport ? `/console/pulse?${transport[1]}` : '/console/pulse';
   const waiting = new Map();
   let pointer = null;
   let attended = Date.now();
@@ -67,7 +69,7 @@
   const ask = async () => {
     paused.hidden = Date.now() - attended < UNATTENDED_MILLIS_MAX;
     try {
-      if (paused.hidden && !document.hidden && await text('/console/pulse') !== app.dataset.stamp) await load();
+      if (paused.hidden && !document.hidden && await text(pulse) !== app.dataset.stamp) await load();
       renew(false);
     } catch (unanswered) {
       paused.hidden = false;

@@ -193,9 +193,9 @@ export async function work(screen, act) {
     place = await read('workplace');
   if (!worker) return screen.show(card('', text('work.who'), signIn(), button('work.signed-in', screen.again, '.plain')));
   renewRecalls();
-  const toVisit = worker.visits && link('visit', '#visit', '.plain');
+  const further = [worker.visits && link('visit', '#visit', '.plain'), link('drive', '#drive', '.plain')];
   if (!place || act === 'place')
-    return screen.show(card('work.where', await placeForm(chosen => write('workplace', chosen).then(() => screen.go('#work')))), toVisit);
+    return screen.show(card('work.where', await placeForm(chosen => write('workplace', chosen).then(() => screen.go('#work')))), further);
   const ofPacks = (worker.steps ?? []).filter(step => step.label);
   if (ACTS.includes(act) || ofPacks.some(({ step }) => step === act)) return scanning(screen, act, worker, place);
   const others = (await scans()).filter(scan => scan.account !== worker.account && !['recorded', 'registered'].includes(scan.state)).length;
@@ -203,7 +203,7 @@ export async function work(screen, act) {
     h('p', `${worker.name} · ${worker.organisation}`),
     ACTS.map(one => link('work.' + one, '#work/' + one, '.plain')),
     ofPacks.map(({ step, label }) => h('a.btn.plain', { href: '#work/' + step, 'data-testid': 'work.' + step }, label)),
-    toVisit,
+    further,
     await listed(screen, scan => scan.account === worker.account),
     others && aside('work.others', others),
     h('a.text', { href: '#work/place' }, say('work.place', place.name)),

@@ -1,7 +1,9 @@
 package com.jitrace.spi;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The digital product passport of an industry. The platform stores, commits and shows it, and keeps the labels with the values.
@@ -10,6 +12,7 @@ import java.util.Map;
  * @param category the id of the public field whose value decides which fields are required
  * @param forms the ids of further JSON forms, which {@link IndustryPack#passportDocument} writes
  * @param example an invented model's values, for the demo
+ * @param proportions checked when one of their fields changes
  */
 public record PassportType(
         String titleKey,
@@ -18,7 +21,8 @@ public record PassportType(
         List<Chapter> chapters,
         List<NotAbove> rules,
         List<String> forms,
-        Values example) {
+        Values example,
+        List<Proportion> proportions) {
     public static final int FIELDS_MAX = 200;
 
     public record Chapter(String titleKey, List<PassportField> fields) {
@@ -30,7 +34,31 @@ public record PassportType(
     /** Refuses a passport in which the first of two numbers, named by their ids, is greater than the second. */
     public record NotAbove(String lower, String upper) {}
 
+    /** Expects a number between {@code least} and {@code most} times the product of other numbers, all named by their ids. It finds wrong units. */
+    public record Proportion(String field, List<String> factors, BigDecimal least, BigDecimal most) {
+        public Proportion {
+            factors = List.copyOf(factors);
+        }
+
+        /** The field and its factors. */
+        public List<String> fields() {
+            return Stream.concat(Stream.of(field), factors.stream()).toList();
+        }
+    }
+
+    public PassportType(
+            String titleKey,
+            String specification,
+            String category,
+            List<Chapter> chapters,
+            List<NotAbove> rules,
+            List<String> forms,
+            Values example) {
+        this(titleKey, specification, category, chapters, rules, forms, example, List.of());
+    }
+
     public PassportType {
+        proportions = List.copyOf(proportions);
         chapters = List.copyOf(chapters);
         rules = List.copyOf(rules);
         forms = List.copyOf(forms);
@@ -58,6 +86,9 @@ public record PassportType(
                         || field.attribute().type() instanceof ValueType.WholeNumber)
                 .map(PassportField::id)
                 .toList();
+        if (!proportions.stream().allMatch(rule -> numbers.containsAll(rule.fields()))) {
+            throw new IllegalArgumentException("a proportion has fields that are no numbers: " + proportions);
+        }
         for (NotAbove rule : rules) {
             if (!numbers.contains(rule.lower()) || !numbers.contains(rule.upper())) {
                 throw new IllegalArgumentException("a rule compares fields that are no numbers: " + rule);

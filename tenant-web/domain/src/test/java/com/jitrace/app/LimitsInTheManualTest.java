@@ -20,6 +20,9 @@ class LimitsInTheManualTest {
     @CsvSource(
             delimiter = ';',
             value = {
+                "docs/trace/transports.md; erased after {goods.transport.TransportTerms.KEPT} days",
+                "docs/trace/transports.md; up to {goods.transport.WaypointWriter.WAYPOINTS_MAX},",
+                "docs/trace/transports.md; or after {goods.transport.DriverLinks.VALID_MAX} days",
                 "README.md; Up to {goods.code.BatchCodes.COUNT_MAX} codes in a batch",
                 "README.md; {goods.code.OrderingCodes.CODES_MAX} in an order",
                 "docs/protect/labels.md; {goods.label.DesigningLabels.DESIGNS_MAX} designs",

@@ -36,6 +36,7 @@ import com.jitrace.spi.PassportType;
 import com.jitrace.spi.PassportType.Chapter;
 import com.jitrace.spi.PassportType.NotAbove;
 import com.jitrace.spi.ProductAttribute;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -251,6 +252,14 @@ final class BatteryPassport {
             annex("4(d)", number("too-cold").in(MINUTE), "timeSpentInExtremeTemperaturesBelowBoundary"),
             annex("4(d)", share("charge"), "hasStateOfCharge.value"));
 
+    /** Wide enough for any real battery: half to twice Ah × V, at most 1 kWh in a kilogram, and at most twice the rated values in use. */
+    private static final List<PassportType.Proportion> PROPORTIONS = List.of(
+            new PassportType.Proportion(
+                    "energy", List.of("capacity", "voltage"), new BigDecimal("0.0005"), new BigDecimal("0.002")),
+            new PassportType.Proportion("energy", List.of("mass"), BigDecimal.ZERO, BigDecimal.ONE),
+            new PassportType.Proportion("capacity-now", List.of("capacity"), BigDecimal.ZERO, BigDecimal.TWO),
+            new PassportType.Proportion("energy-now", List.of("energy"), BigDecimal.ZERO, BigDecimal.TWO));
+
     static final PassportType TYPE = new PassportType(
             "passport.title",
             "https://ref.openepcis.io/extensions/eu/battery/",
@@ -269,7 +278,8 @@ final class BatteryPassport {
                     new NotAbove("voltage", "voltage-max"),
                     new NotAbove("idle-min", "idle-max")),
             BatteryForms.ids(),
-            ExampleBattery.PASSPORT);
+            ExampleBattery.PASSPORT,
+            PROPORTIONS);
 
     static final Map<String, ProductAttribute> ATTRIBUTES =
             TYPE.fields().stream().collect(Collectors.toUnmodifiableMap(PassportField::id, PassportField::attribute));

@@ -67,6 +67,7 @@ class EveryPageIT {
                     "to-withdraw",
                     "to-zone",
                     "to-despatch",
+                    "to-transport",
                     "to-webhook",
                     "add")
             .map(id -> "a[data-testid=" + id + "]")

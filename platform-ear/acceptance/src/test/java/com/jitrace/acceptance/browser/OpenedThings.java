@@ -50,8 +50,22 @@ record OpenedThings(SharedSite site) {
                         "/api/v1/despatches",
                         "{\"to\":\"" + partner
                                 + "\",\"advice\":{\"despatch\":\"DN-1\",\"lines\":[{\"gtin\":\"4012345000009\",\"quantity\":6}]}}");
+        followAShipment();
         // no event has this type, so nothing is sent
         as("brand-admin").post("/api/v1/webhooks", "{\"url\":\"" + site.url() + "/\",\"types\":[\"webhook.test\"]}");
+    }
+
+    private void followAShipment() {
+        OrganisationClient brand = as("brand-admin");
+        JsonObject shipment = brand.get("/api/v1/transports/shipments")
+                .getAsJsonArray()
+                .get(0)
+                .getAsJsonObject();
+        String id = brand.post("/api/v1/transports", "{\"shipments\":[" + shipment.get("id") + "]}")
+                .getAsJsonArray("ids")
+                .get(0)
+                .getAsString();
+        brand.post("/api/v1/transports/" + id + "/waypoints", "{\"points\":[{\"latitude\":48.78,\"longitude\":9.18}]}");
     }
 
     List<String> addresses(String role, Desk desk) {

@@ -60,6 +60,49 @@ record PassportWalk(FreshBrand site) {
         }
     }
 
+    /** The brand publishes a draft, and a workshop adds values by file and by form. */
+    void writeWithAPartner() {
+        try (Desk brand = Desk.signIn(site, "brand-admin");
+                Desk partner = Desk.signIn(site, "distributor")) {
+            switchBatteries(true);
+            DeskSteps.go(brand, "passport?of=" + site.gtin(3));
+            assertThat(brand.page().getByTestId("completeness")).containsText("at least");
+            brand.choose("field-category", "LMTBattery")
+                    .fill("field-mass", "3.1")
+                    .fill("field-energy", "500")
+                    .click("save-draft")
+                    .isRefused("Check the units");
+            DeskSteps.go(brand, "passports")
+                    .shown("console-passport-drafts")
+                    .click("to-draft")
+                    .fill("field-energy", "500 Wh")
+                    .click("save-passport")
+                    .untilFinal("passport-state");
+            assertThat(brand.page().getByTestId("to-draft")).hasCount(0);
+            brand.click("to-keys")
+                    .chooseLabel("permit-partner", site.partnerName())
+                    .click("battery-chapter.condition")
+                    .tick("Also for whole models and lots")
+                    .click("save-permit")
+                    .shown("console-passport-permits");
+
+            DeskSteps.go(partner, "service")
+                    .click("to-passports")
+                    .shown("console-passports-partner")
+                    .upload("file", "life.csv", "gtin,life-years\n" + site.gtin(3) + ",8\n")
+                    .click("take-file")
+                    .click("import-commit");
+            new OrganisationClient(site, site.apiKey("distributor")).settle();
+            DeskSteps.go(partner, "passport?of=" + site.gtin(3));
+            assertThat(partner.page().getByTestId("field-life-years")).hasValue("8");
+            assertThat(partner.page().getByTestId("field-mass")).hasCount(0);
+            partner.fill("field-cycles-left", "900").click("save-passport").isTold("The version is saved");
+            brand.click("end-permit").isTold("is saved");
+        } finally {
+            switchBatteries(false);
+        }
+    }
+
     private void reads(String item, String key) {
         try (Desk visitor = Desk.stranger(site, "/passport" + URI.create(item).getPath())) {
             assertThat(visitor.page().getByTestId("field-mass")).containsText("3.9");

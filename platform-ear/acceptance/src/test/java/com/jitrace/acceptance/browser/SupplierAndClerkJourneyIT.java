@@ -49,6 +49,24 @@ class SupplierAndClerkJourneyIT {
         }
     }
 
+    @Tag("deep-app")
+    @Test
+    void aDriversWayShowsOnTheReceiversOpenMap() {
+        new TransportWalk(site, maker).walk();
+    }
+
+    @Tag("deep-app")
+    @Test
+    void materialIsBookedInAndWeighed() {
+        new MaterialWalk(site, maker).walk();
+    }
+
+    @Tag("deep-app")
+    @Test
+    void aPassportIsDraftedAndAPartnerAddsValues() {
+        new PassportWalk(site).writeWithAPartner();
+    }
+
     /** Every tenth form gives a code, a Data Matrix and a link. */
     @Test
     void theGatesCameraReadsLabels(@TempDir Path folder) throws IOException {

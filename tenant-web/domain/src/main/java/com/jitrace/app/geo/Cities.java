@@ -174,6 +174,19 @@ public final class Cities {
                                 Point::new)));
     }
 
+    /** The positions of the cities in a region or country; none for "". */
+    static List<Point> in(String area) {
+        if (area.isEmpty()) {
+            return List.of();
+        }
+        String code = Countries.known(Areas.fromChain(area)) ? Areas.country(area) : Areas.mainRegion(area);
+        return Loaded.ALL.stream()
+                .filter(entry -> entry.city().region().equals(code)
+                        || entry.city().country().equals(code))
+                .map(entry -> new Point(entry.latitude(), entry.longitude()))
+                .toList();
+    }
+
     /** The centre of a region, or those of a country's regions. */
     static List<Point> centres(String area) {
         return (Countries.known(Areas.fromChain(area))

@@ -1,6 +1,8 @@
 package com.jitrace.app.geo;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +18,12 @@ public final class ImplausibleTravel {
     /** Tolerance for the times: wrong clocks and the waiting time for a block; milliseconds. */
     public static final long CLOCKS_MILLIS = 30 * 60_000;
 
+    /** Faster than goods travel by road, rail or sea; kilometres per hour. */
+    public static final double GROUND_SPEED_KMH_MAX = 150;
+
+    private static final long DEVICE_CLOCKS_MILLIS = 2 * 60_000;
+    private static final double AROUND_CITY_KM = 60;
+    private static final double METRES_PER_KM = 1_000;
     private static final double EARTH_RADIUS_KM = 6_371;
     private static final double HOUR_MILLIS = 3_600_000;
     private static final long MINUTE_MILLIS = 60_000;
@@ -85,5 +93,38 @@ public final class ImplausibleTravel {
                         * Math.cos(Math.toRadians(other.latitude()))
                         * Math.pow(Math.sin(east / 2), 2);
         return 2 * EARTH_RADIUS_KM * Math.asin(Math.min(1, Math.sqrt(half)));
+    }
+
+    /** A measured position, with its accuracy in metres and its time in milliseconds since 1970. */
+    public record Fix(Cities.Point point, int accuracy, long at) {}
+
+    /** The kilometres between two positions if this speed does not cover them, else 0. */
+    public static int jumpKm(Fix one, Fix other, double speedKmh) {
+        double km = kilometres(one.point(), other.point());
+        double reach = speedKmh * (Math.abs(one.at() - other.at()) + DEVICE_CLOCKS_MILLIS) / HOUR_MILLIS;
+        return km - (one.accuracy() + other.accuracy()) / METRES_PER_KM > reach ? (int) Math.round(km) : 0;
+    }
+
+    /**
+     * How many kilometres a way was from a region at the time of a step there, if this speed does not cover them; else 0. A way that has been in the
+     * region fits, because a lorry drives on before its goods are booked in.
+     */
+    public static int distanceKm(List<Fix> way, Step step, double speedKmh) {
+        List<Cities.Point> cities = Cities.in(step.region());
+        if (way.isEmpty() || cities.isEmpty()) {
+            return 0;
+        }
+        Fix then = Collections.min(way, Comparator.comparingLong(fix -> Math.abs(fix.at() - step.at())));
+        double km = cities.stream()
+                .mapToDouble(city -> kilometres(city, then.point()))
+                .min()
+                .orElseThrow();
+        double reach = speedKmh * (Math.abs(then.at() - step.at()) + CLOCKS_MILLIS) / HOUR_MILLIS;
+        boolean fits = km - AROUND_CITY_KM <= reach
+                || way.stream()
+                        .filter(fix -> fix.at() <= step.at())
+                        .anyMatch(fix ->
+                                cities.stream().anyMatch(city -> kilometres(city, fix.point()) <= AROUND_CITY_KM));
+        return fits ? 0 : (int) Math.round(km);
     }
 }

@@ -10,6 +10,7 @@ package com.jitrace.app.geo;
  */
 public record Outline(String code, Kind kind, int x, int y, Box box, String path) {
     private static final int UNITS_PER_DEGREE = 100;
+    private static final double LATITUDE_DEGREES_MAX = 85;
     private static final int POINT_UNITS = 10;
 
     public enum Kind {
@@ -47,9 +48,19 @@ public record Outline(String code, Kind kind, int x, int y, Box box, String path
 
     /** A region of which only a point is known. */
     static Outline at(String code, Cities.Point point) {
-        double north = Math.toDegrees(Math.log(Math.tan(Math.PI / 4 + Math.toRadians(point.latitude()) / 2)));
-        int x = (int) Math.round((point.longitude() + 180) * UNITS_PER_DEGREE);
-        int y = (int) Math.round((180 - north) * UNITS_PER_DEGREE);
+        int x = (int) Math.round(xOf(point));
+        int y = (int) Math.round(yOf(point));
         return new Outline(code, Kind.DISTRICT, x, y, new Box(x, y, x + POINT_UNITS, y + POINT_UNITS), "");
+    }
+
+    public static double xOf(Cities.Point point) {
+        return (point.longitude() + 180) * UNITS_PER_DEGREE;
+    }
+
+    /** The map ends before the poles. */
+    public static double yOf(Cities.Point point) {
+        double latitude = Math.clamp(point.latitude(), -LATITUDE_DEGREES_MAX, LATITUDE_DEGREES_MAX);
+        return (180 - Math.toDegrees(Math.log(Math.tan(Math.PI / 4 + Math.toRadians(latitude) / 2))))
+                * UNITS_PER_DEGREE;
     }
 }

@@ -7,12 +7,16 @@ import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.hidden.HiddenCodeRanges;
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.transport.TransportRows;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.passport.author.PassportPermit;
+import com.jitrace.app.passport.version.PassportDraft;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -52,6 +56,10 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     AdoptedSerials.EXPORTED_TABLES,
                     HandlingOpenEvents.EXPORTED_TABLES,
                     Arrivals.EXPORTED_TABLES,
+                    MaterialUnits.EXPORTED_TABLES,
+                    PassportDraft.EXPORTED_TABLES,
+                    PassportPermit.EXPORTED_TABLES,
+                    TransportRows.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -1,8 +1,10 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.goods.transport.TransportRows;
 import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.passport.author.PassportPermit;
 import java.util.List;
 import org.hibernate.Session;
 
@@ -29,6 +31,8 @@ final class EndedLinks {
     }
 
     static void inOwnDatabase(Session session, long now) {
+        new TransportRows(session).endAllLinks();
+        PassportPermit.delete(session, Sql.of("TRUE"));
         PartnerRows partners = new PartnerRows(session);
         partners.setReadsCodes(partners.codeReaders(), false);
         List.of(

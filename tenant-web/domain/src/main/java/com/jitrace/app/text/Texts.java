@@ -39,6 +39,7 @@ public final class Texts {
             "labels",
             "line",
             "market",
+            "materials",
             "owner",
             "ownercare",
             "packs",
@@ -53,6 +54,7 @@ public final class Texts {
             "routes",
             "sdk",
             "tour",
+            "transports",
             "trade");
     private static final Logger LOG = Logger.getLogger(Texts.class.getName());
 

@@ -34,6 +34,8 @@ public enum AlertKind {
     /** A receiver has reported goods missing. */
     NOT_ARRIVED(true),
     LATE_SHIPMENT(false),
+    /** A transport's positions jump, or its goods were received far from them. */
+    IMPLAUSIBLE_WAY(true),
     CONSUMER_REPORT(true),
     /** A person of the brand bought goods, and opened a case. */
     TEST_PURCHASE(true),
@@ -71,8 +73,13 @@ public enum AlertKind {
                     FAR_CHECK_REGISTRATION,
                     UNRELEASED_REGISTRATION,
                     TEST_PURCHASE -> "a.items * " + ITEMS_PER_CHECK;
-            case ENDED_PARTNER, LOST_GOODS_RECORDED, REFUSED_ATTEMPT, FOREIGN_RETURN, NOT_ARRIVED, SHOP_VISIT ->
-                "a.items";
+            case ENDED_PARTNER,
+                    LOST_GOODS_RECORDED,
+                    REFUSED_ATTEMPT,
+                    FOREIGN_RETURN,
+                    NOT_ARRIVED,
+                    IMPLAUSIBLE_WAY,
+                    SHOP_VISIT -> "a.items";
             case LATE_SHIPMENT -> "a.items / " + LATE_ITEMS_PER_LOSS;
         };
     }

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.transport.TransportRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnRows;
 import com.jitrace.app.sync.readmodel.Holdings;
@@ -41,6 +42,7 @@ final class AlertStretches {
                         finding.partner(),
                         goods.ref());
             case FOREIGN_RETURN -> ForeignReturnRows.of(finding.partner(), goods.ref());
+            case IMPLAUSIBLE_WAY -> TransportRows.goodsOf(finding.subject());
             case NOT_ARRIVED ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, '' AS places, receiver AS holder FROM delivery_report"

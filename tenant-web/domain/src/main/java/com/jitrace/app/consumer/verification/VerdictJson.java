@@ -156,13 +156,18 @@ public final class VerdictJson {
     private static JsonArrayBuilder inside(Verdict verdict) {
         JsonArrayBuilder parts = JsonFactory.array();
         for (ShownPart part : verdict.inside()) {
-            parts.add(JsonFactory.object()
+            JsonObjectBuilder json = JsonFactory.object()
                     .add("name", part.name())
-                    .add("pieces", part.pieces())
+                    .add("pieces", part.unit().whole(part.pieces()))
                     .add("firstBuiltIn", part.builtIn().first())
                     .add("lastBuiltIn", part.builtIn().last())
                     .add("maker", part.maker().name())
-                    .add("condition", part.condition().name()));
+                    .add("condition", part.condition().name());
+            part.unit().amount(part.pieces()).ifPresent(amount -> json.add("amount", amount));
+            if (part.used()) {
+                json.add("used", true);
+            }
+            parts.add(json);
         }
         return parts;
     }

@@ -253,7 +253,8 @@ public record Wording(Verdict verdict, Texts text) {
         String maker = part.maker() == ShownPart.Maker.UNTOLD
                 ? ""
                 : " · " + text.say("inside.maker." + part.maker(), verdict.brand());
-        return text.say("inside.pieces", part.pieces()) + " · "
+        return part.unit().amount(part.pieces()).orElseGet(() -> text.say("inside.pieces", part.pieces())) + " · "
+                + (part.used() ? text.say("inside.used") + " · " : "")
                 + (first.equals(last) ? text.say("inside.day", first) : text.say("inside.days", first, last)) + maker;
     }
 

@@ -9,6 +9,7 @@ import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,21 @@ public record DespatchRows(Session session) {
                 .list(session, row -> DespatchAdvice.of(row.getString(1), row.getString(2)))
                 .stream()
                 .findFirst();
+    }
+
+    /** The despatch number, or else the order number, of those of these entries that have one. */
+    public Map<String, String> numbersOf(Collection<String> entries) {
+        Sql rows = Sql.of(
+                "IF(d.number = '', e.order_number, d.number) FROM despatch_entry e JOIN despatch d ON d.id = e.despatch_id");
+        return Sql.of(
+                        "SELECT e.entry, ? WHERE e.entry IN (?) UNION SELECT CONCAT(o.batch_id, ':', o.first_entry + e.statement_index), ?"
+                                + " JOIN outbox o ON o.id = e.outbox_id WHERE e.entry IS NULL AND o.batch_id IS NOT NULL",
+                        rows,
+                        entries,
+                        rows)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     List<Despatch> where(Sql rest) {

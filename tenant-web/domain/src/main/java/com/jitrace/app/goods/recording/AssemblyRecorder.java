@@ -1,10 +1,12 @@
 package com.jitrace.app.goods.recording;
 
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.WrittenDay;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.BatchItems;
@@ -19,6 +21,7 @@ import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,15 +37,42 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class AssemblyRecorder {
 
-    /** A number of pieces of a lot. The lot is named by its id or, for an own lot, by its label. */
-    public record Amount(String lot, long quantity) {}
+    /**
+     * So much of a lot, which is named by its id or, for an own lot, by its label.
+     *
+     * @param typed what a person wrote, if that is no whole number; the quantity is then 0
+     */
+    public record Amount(String lot, long quantity, String typed) {
+        public Amount(String lot, long quantity) {
+            this(lot, quantity, "");
+        }
+
+        public static Amount of(String lot, String typed) {
+            return typed.strip().matches("[1-9][0-9]{0,6}")
+                    ? new Amount(lot, Long.parseLong(typed.strip()))
+                    : new Amount(lot, 0, typed);
+        }
+    }
 
     /**
      * A number of pieces that come in, go out or are handed over.
      *
      * @param to party id, exactly if they are handed over
+     * @param typed an amount as a person wrote it, in place of the quantity; or ""
+     * @param expires the last day of an own lot as it was typed, or ""
      */
-    public record Flow(Stock.Flow way, long quantity, Optional<String> to) {}
+    public record Flow(Stock.Flow way, long quantity, Optional<String> to, String typed, String expires) {
+        public Flow(Stock.Flow way, long quantity, Optional<String> to) {
+            this(way, quantity, to, "", "");
+        }
+
+        /** Empty unless the typed day has one meaning. */
+        public Optional<LocalDate> lastDay() {
+            return Optional.of(WrittenDay.meanings(expires))
+                    .filter(days -> days.size() == 1)
+                    .map(days -> days.getFirst().last());
+        }
+    }
 
     /**
      * An assembly or disassembly: the item, and the parts and counted pieces that go into it or come out of it.
@@ -142,6 +172,7 @@ public class AssemblyRecorder {
             Lots.Named named = lots.named(session, share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();
             named.opening().ifPresent(all::add);
+            lots.addDays(session, named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
             all.add(stock(named.id(), flow, details));
             return all;
         });

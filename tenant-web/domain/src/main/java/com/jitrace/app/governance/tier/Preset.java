@@ -16,6 +16,8 @@ public enum Preset {
     SHOP("shop|store|retailer|laden|magasin|tienda|门店|零售商", "correct observe receive return sell ship unpack"),
     /** Moves no goods. The authorisation says for how long it gets print orders. */
     PRINTER("printer|printshop|druckerei|imprimeur|imprenta|印刷厂|印刷方", "observe"),
+    /** Holds no goods on the record. It adds positions to the transports that name it. */
+    FORWARDER("forwarder|carrier|spedition|spediteur|transporteur|transportista|承运商|货代", "observe"),
     SUPPLIER("supplier|lieferant|fournisseur|proveedor|供应商", "commission correct observe pack receive ship unpack"),
     /** A supplier that builds the parts of others into its own. */
     ASSEMBLER(
@@ -55,14 +57,14 @@ public enum Preset {
             case ASSEMBLER -> Act.ASSEMBLE;
             case DISTRIBUTOR, SHOP, PARTS_DISTRIBUTOR, WORKSHOP -> Act.RECEIVE;
             case SUPPLIER -> Act.COMMISSION;
-            case PRINTER -> Act.OBSERVE;
+            case PRINTER, FORWARDER -> Act.OBSERVE;
         };
     }
 
     /** Those of its first account. */
     public Set<Role> roles() {
         return switch (this) {
-            case DISTRIBUTOR, SHOP, PRINTER, PARTS_DISTRIBUTOR, WORKSHOP -> Set.of(Role.DISTRIBUTOR);
+            case DISTRIBUTOR, SHOP, PRINTER, FORWARDER, PARTS_DISTRIBUTOR, WORKSHOP -> Set.of(Role.DISTRIBUTOR);
             case SUPPLIER -> Set.of(Role.SUPPLIER);
             case ASSEMBLER, CONTRACT_MANUFACTURER -> Set.of(Role.DISTRIBUTOR, Role.SUPPLIER);
         };

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.numbers;
 
+import com.jitrace.app.goods.transport.TransportAccess;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -64,10 +65,17 @@ public class FollowingChanges {
     private final CurrentUser user;
     private final Clock clock;
     private final Instance<FollowedTable> tables;
+    private final TransportAccess transports;
 
     @Inject
-    FollowingChanges(Databases databases, CurrentUser user, Clock clock, Instance<FollowedTable> tables) {
+    FollowingChanges(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            Instance<FollowedTable> tables,
+            TransportAccess transports) {
         this.tables = tables;
+        this.transports = transports;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
@@ -91,6 +99,11 @@ public class FollowingChanges {
         return who.has(Role.OPERATOR)
                 ? own + "/" + databases.control(Sql.of(OF_OPERATORS)::texts).getFirst()
                 : own;
+    }
+
+    /** The same for a page that shows this transport, which is stored in its brand's database; the id may be "". */
+    public String stampWith(String transport) {
+        return stamp() + transports.stamp(transport);
     }
 
     /** The number of jobs that wait or run. */

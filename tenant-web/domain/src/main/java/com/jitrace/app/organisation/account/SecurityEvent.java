@@ -76,6 +76,7 @@ public class SecurityEvent {
         GATE_CLOSED,
         PASSPORT_GRANTED,
         PASSPORT_REVOKED,
+        PASSPORT_PERMIT,
         WEBHOOK_ADDED,
         WEBHOOK_CHANGED,
         WEBHOOK_SECRET,

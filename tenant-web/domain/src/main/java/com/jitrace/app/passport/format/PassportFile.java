@@ -2,8 +2,9 @@ package com.jitrace.app.passport.format;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
@@ -125,32 +126,34 @@ public final class PassportFile {
     }
 
     public static boolean hasCodes(FieldFile file) {
-        return file.has(CODE);
+        return file.has(CODE) || file.has(PassportVersions.SERIAL_FIELD);
     }
 
-    /** Cells that name nothing stay readable for the refusal, and cannot be taken for another subject. */
+    /** Whether only the passport's own field for a serial says which item the row is about. */
+    public static boolean isNamedBySerial(FieldRow row, String otherwise) {
+        return (row.text(CODE) + row.text(SUBJECT) + otherwise).isEmpty()
+                && !row.text(PassportVersions.SERIAL_FIELD).isEmpty();
+    }
+
+    /** @param otherwise for a row that names nothing */
     public static String subjectOf(FieldRow row, String otherwise) {
-        String gtin = row.text(GTIN);
-        String lot = row.text(LOT);
-        String code = row.text(CODE);
-        if ((gtin + lot + code).isEmpty()) {
+        String code = row.text(isNamedBySerial(row, otherwise) ? PassportVersions.SERIAL_FIELD : CODE);
+        if ((row.text(GTIN) + row.text(LOT) + code).isEmpty()) {
             return row.text(SUBJECT).isEmpty() ? otherwise : row.text(SUBJECT);
+        }
+        return subjectOf(row.text(GTIN), row.text(LOT), code);
+    }
+
+    /** What is no code counts as a serial. Cells that name nothing stay readable for the refusal, and cannot be taken for another subject. */
+    public static String subjectOf(String gtin, String lot, String code) {
+        if (!code.isEmpty() && LabelText.code(code).isEmpty()) {
+            return (gtin.isEmpty()
+                            ? ""
+                            : "(01)" + Gtin.read(gtin).map(Gtin::value).orElse(gtin)) + "(21)" + code;
         }
         return ProductIdentifier.of(gtin, lot, code)
                 .map(ProductIdentifier::path)
                 .orElseGet(() -> "gtin=" + gtin + ", lot=" + lot + ", code=" + code);
-    }
-
-    /** The row's subject as it would be scanned, if it is an item with an adopted serial. */
-    public static String serialOf(FieldRow row, String otherwise) {
-        String code = row.text(CODE);
-        if (code.isEmpty()) {
-            return subjectOf(row, otherwise);
-        }
-        return Gtin.read(row.text(GTIN))
-                .flatMap(gtin -> PrintedSerial.of(gtin.value(), code))
-                .map(PrintedSerial::name)
-                .orElse(code);
     }
 
     /** Without its subject. */

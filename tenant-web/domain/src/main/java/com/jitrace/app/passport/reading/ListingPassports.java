@@ -1,22 +1,31 @@
 package com.jitrace.app.passport.reading;
 
 import com.jitrace.app.extension.DeclaredPassport;
-import com.jitrace.app.extension.DeclaredPassports;
+import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.passport.author.PassportAuthor;
+import com.jitrace.app.passport.author.PassportAuthors;
 import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Shows the signed-in brand its own passports. */
 @ApplicationScoped
@@ -30,7 +39,8 @@ public class ListingPassports {
      * The newest version of a model, lot or item.
      *
      * @param qualifier as in {@link PassportSubject#qualifier()}
-     * @param state {@code PENDING}, {@code FINAL} or {@code REFUSED}
+     * @param state {@code PENDING}, {@code FINAL}, {@code REFUSED} or {@code DRAFT}
+     * @param writtenBy the party of the partner that wrote it, or ""
      */
     public record PassportRow(
             String key,
@@ -40,26 +50,27 @@ public class ListingPassports {
             String qualifier,
             long writtenAt,
             String state,
-            boolean archived) {}
+            boolean archived,
+            String writtenBy) {}
 
     private final UnitOfWork unitOfWork;
     private final PassportSubjects subjects;
     private final PassportVersions versions;
-    private final DeclaredPassports declared;
+    private final PassportAuthors authors;
 
     @Inject
     ListingPassports(
-            UnitOfWork unitOfWork, PassportSubjects subjects, PassportVersions versions, DeclaredPassports declared) {
+            UnitOfWork unitOfWork, PassportSubjects subjects, PassportVersions versions, PassportAuthors authors) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.versions = versions;
-        this.declared = declared;
+        this.authors = authors;
     }
 
     /** Newest first; the text is part of a product's name or GTIN, or "". */
     public List<PassportRow> list(String text, int offset, int rowsMax) {
         Sql query = Sql.of(
-                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id) FROM ? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
+                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
                 source(text),
                 Math.min(rowsMax, ROWS_MAX),
                 offset);
@@ -73,7 +84,8 @@ public class ListingPassports {
                     header.text("of"),
                     header.whole("at"),
                     row.getString(6),
-                    header.text("status").equals("archived"));
+                    header.text("status").equals("archived"),
+                    row.getString(7));
         }));
     }
 
@@ -100,25 +112,95 @@ public class ListingPassports {
                 : new ProductIdentifier(row.gtin(), row.qualifier(), "");
     }
 
+    /** Newest first. */
+    public List<PassportRow> drafts(int offset, int rowsMax) {
+        return unitOfWork
+                .inOwnDatabase(session -> PassportDraft.newest(session, offset, Math.min(rowsMax, ROWS_MAX)))
+                .stream()
+                .map(one -> new PassportRow(
+                        one.subject(),
+                        one.product(),
+                        one.gtin(),
+                        one.granularity(),
+                        one.qualifier(),
+                        one.savedAt(),
+                        "DRAFT",
+                        false,
+                        ""))
+                .toList();
+    }
+
+    /** By the keys of these rows, how many required fields have no value; none for a passport whose pack is off. */
+    public Map<String, Integer> missing(List<PassportRow> rows) {
+        PassportAuthor brand = authors.required().getFirst();
+        Collection<PassportSubject> found = subjects.findAll(
+                        brand.brand(), rows.stream().map(this::identifier).toList())
+                .values();
+        return unitOfWork.inOwnDatabase(session -> {
+            Map<String, PassportVersion> latest = versions.latestByKey(
+                    session, found.stream().flatMap(one -> one.keys().stream()).collect(Collectors.toSet()));
+            return found.stream()
+                    .map(subject -> {
+                        List<PassportVersion> layers = subject.keys().stream()
+                                .flatMap(key -> Stream.ofNullable(latest.get(key)))
+                                .toList();
+                        return new OwnPassport(
+                                brand,
+                                subject,
+                                layers,
+                                layers.stream()
+                                        .findFirst()
+                                        .flatMap(layer ->
+                                                type(brand, layer.schema().pack())),
+                                attributes(session, subject),
+                                Optional.empty());
+                    })
+                    .filter(one -> one.declared().isPresent())
+                    .collect(Collectors.toMap(
+                            one -> one.subject().key(), one -> one.missing().size(), Math::max));
+        });
+    }
+
+    /** The brands whose passports the user writes. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public List<PassportAuthor> authors() {
+        return authors.all();
+    }
+
     /**
-     * Empty when the identifier names nothing of this brand.
+     * Empty when the text names nothing whose passport the user writes.
      *
      * @param pack for a product without a passport; "" for the first that is on
      */
-    public Optional<OwnPassport> find(String identifier, String pack) {
-        OrganisationId brand = unitOfWork.user().organisation();
-        List<DeclaredPassport> types = declared.ofBrand(brand);
-        return subjects.find(brand, identifier)
-                .map(subject -> unitOfWork.inOwnDatabase(session -> {
-                    String chosen =
-                            versions.packOf(session, subject.productId()).orElse(pack);
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public Optional<OwnPassport> find(String text, String pack) {
+        PassportAuthors.FoundSubjects found = authors.find(List.of(text));
+        PassportAuthor author = found.author();
+        return Optional.ofNullable(found.byText().get(text))
+                .map(subject -> unitOfWork.inDatabaseOf(author.brand(), session -> {
+                    Optional<PassportDraft> draft =
+                            PassportDraft.of(session, subject).filter(any -> author.isBrand());
+                    String chosen = versions.packOf(session, subject.productId())
+                            .or(() -> draft.map(PassportDraft::pack))
+                            .orElse(pack);
                     return new OwnPassport(
+                            author,
                             subject,
                             versions.latest(session, subject.keys()),
-                            types.stream()
-                                    .filter(type ->
-                                            chosen.isEmpty() || type.pack().id().equals(chosen))
-                                    .findFirst());
-                }));
+                            type(author, chosen),
+                            attributes(session, subject),
+                            draft);
+                }))
+                .filter(passport -> author.isBrand() || passport.declared().isPresent());
+    }
+
+    private static Optional<DeclaredPassport> type(PassportAuthor author, String pack) {
+        return author.types().stream()
+                .filter(type -> pack.isEmpty() || type.pack().id().equals(pack))
+                .findFirst();
+    }
+
+    private static Map<String, String> attributes(Session session, PassportSubject subject) {
+        return session.find(Product.class, subject.productId()).sheet().attributes();
     }
 }

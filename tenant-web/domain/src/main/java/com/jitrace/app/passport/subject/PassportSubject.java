@@ -41,4 +41,10 @@ public record PassportSubject(
     public String qualifier() {
         return granularity() == Granularity.ITEM ? refOf(key()) + "/" + indexOf(key()) : identifier.lot();
     }
+
+    /** The same item, with a serial in place of its code. */
+    public PassportSubject namedBy(String serial) {
+        return new PassportSubject(
+                brand, productName, new ProductIdentifier(identifier.gtin(), identifier.lot(), serial), keys);
+    }
 }

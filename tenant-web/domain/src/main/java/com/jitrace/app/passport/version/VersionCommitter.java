@@ -1,8 +1,9 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.document.StoredValues;
@@ -31,9 +32,23 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class VersionCommitter {
+    private static final int SERIAL_CHARACTERS_MAX = 100;
+
     /** @param values all of the subject's own, each of a field of the schema */
     public record NewVersion(
-            PassportSubject subject, PassportSchema schema, Map<String, String> values, boolean archived) {}
+            PassportSubject subject, PassportSchema schema, Map<String, String> values, boolean archived) {
+        private String serial() {
+            String serial = values.getOrDefault(PassportVersions.SERIAL_FIELD, "");
+            return subject.granularity() == Granularity.ITEM && serial.length() <= SERIAL_CHARACTERS_MAX ? serial : "";
+        }
+    }
+
+    /**
+     * The brand in whose name versions are published.
+     *
+     * @param partner the party that wrote them, or "" for the brand itself
+     */
+    public record Publisher(OrganisationId brand, String party, String name, String partner) {}
 
     private record StoredSchema(String hash, Map<String, Access> groups) {}
 
@@ -44,25 +59,18 @@ public class VersionCommitter {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
     private final Documents documents;
     private final Outbox outbox;
 
     @Inject
-    VersionCommitter(UnitOfWork unitOfWork, Organisations organisations, Documents documents, Outbox outbox) {
+    VersionCommitter(UnitOfWork unitOfWork, Documents documents, Outbox outbox) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
         this.documents = documents;
         this.outbox = outbox;
     }
 
-    /** The signed-in brand's id on the chain; ask for it before the transaction. */
-    public String party() {
-        return organisations.brandParty(unitOfWork.user().organisation());
-    }
-
     /** Returns the submission. The caller has locked the products' rows. */
-    public long commit(Session session, String party, List<NewVersion> versions) {
+    public long commit(Session session, Publisher by, List<NewVersion> versions) {
         // versions share their schema, whose hash code would cost more than a version
         IdentityHashMap<PassportSchema, StoredSchema> schemas = new IdentityHashMap<>();
         Map<Lot, List<Sealed>> anchors = new LinkedHashMap<>();
@@ -78,8 +86,8 @@ public class VersionCommitter {
                     CanonicalJson common = CanonicalJson.EMPTY
                             .with("t", "passport")
                             .with("at", at)
-                            .with("brand", party)
-                            .with("name", unitOfWork.user().organisationName());
+                            .with("brand", by.party())
+                            .with("name", by.name());
                     List<Sealed> committed = some.stream()
                             .map(version -> seal(
                                     version,
@@ -98,12 +106,12 @@ public class VersionCommitter {
                 });
         long submission = outbox.add(
                 session,
-                unitOfWork.user().organisation(),
-                party,
+                by.brand(),
+                by.party(),
                 "passport",
                 unitOfWork.user(),
                 List.<Statement>copyOf(anchors.keySet()));
-        anchors.forEach((anchor, committed) -> insert(session, anchor, committed, submission));
+        anchors.forEach((anchor, committed) -> insert(session, anchor, committed, submission, by.partner()));
         return submission;
     }
 
@@ -135,7 +143,7 @@ public class VersionCommitter {
                 openings);
     }
 
-    private static void insert(Session session, Lot anchor, List<Sealed> committed, long submission) {
+    private static void insert(Session session, Lot anchor, List<Sealed> committed, long submission, String partner) {
         List<Hash> leaves = committed.stream().map(Sealed::leaf).toList();
         List<List<Hash>> paths =
                 leaves.stream().<List<Hash>>map(leaf -> new ArrayList<>()).toList();
@@ -156,11 +164,13 @@ public class VersionCommitter {
                     index,
                     leaves.size(),
                     Hash.joined(paths.get(index)),
-                    submission));
+                    submission,
+                    one.version().serial(),
+                    partner));
         }
         Sql.insert(
                 session,
-                "INSERT INTO passport_version (subject, written_at, product_id, granularity, pack, header, openings, anchor, anchor_index, anchor_size, anchor_path, outbox_id)",
+                "INSERT INTO passport_version (subject, written_at, product_id, granularity, pack, header, openings, anchor, anchor_index, anchor_size, anchor_path, outbox_id, serial, written_by)",
                 rows,
                 "");
     }

@@ -9,13 +9,15 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.passport.author.PassportAuthors;
+import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.subject.PassportSubjects;
-import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersion;
+import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
@@ -24,6 +26,7 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,17 +45,26 @@ public class PassportImporter implements Importer {
     /** So many rows are written in one transaction. */
     public static final int PORTION_ROWS_MAX = 500;
 
-    private record SubjectRow(PassportSubject subject, FieldRow row) {}
+    /** @param serialOnlyNames whether its serial is no value to write */
+    private record SubjectRow(PassportSubject subject, FieldRow row, boolean serialOnlyNames) {
+        WritingPassports.Located located() {
+            PassportChange change = PassportFile.changeOf(row);
+            if (serialOnlyNames) {
+                change.values().remove(PassportVersions.SERIAL_FIELD);
+            }
+            return new WritingPassports.Located(subject, change);
+        }
+    }
 
     private final UnitOfWork unitOfWork;
     private final WritingPassports writing;
-    private final PassportSubjects subjects;
+    private final PassportAuthors authors;
 
     @Inject
-    PassportImporter(UnitOfWork unitOfWork, WritingPassports writing, PassportSubjects subjects) {
+    PassportImporter(UnitOfWork unitOfWork, WritingPassports writing, PassportAuthors authors) {
         this.unitOfWork = unitOfWork;
         this.writing = writing;
-        this.subjects = subjects;
+        this.authors = authors;
     }
 
     /**
@@ -70,7 +82,7 @@ public class PassportImporter implements Importer {
 
     @Override
     public Set<Role> roles() {
-        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
     }
 
     private DeclaredPassport declared(ImportOptions options) throws UnreadableTable {
@@ -97,39 +109,43 @@ public class PassportImporter implements Importer {
         check.askAboutStatus();
         DeclaredPassport declared = declared(check.options());
         Language language = Language.ofStored(check.options().text("language"));
-        List<SubjectRow> rows = locate(check);
+        List<FieldRow> all = check.wholeRows();
+        List<String> names = all.stream()
+                .map(row -> PassportFile.subjectOf(row, check.options().text("subject")))
+                .toList();
+        PassportAuthors.FoundSubjects found = authors.find(names);
+        WritingPassports.WriteTarget target = new WritingPassports.WriteTarget(found.author(), declared);
+        List<SubjectRow> rows = locate(all, names, found, check);
         List<String> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();
         unitOfWork
-                .inOwnDatabase(session -> writing.otherPacks(session, declared, products))
+                .inDatabaseOf(target.author().brand(), session -> writing.otherPacks(session, declared, products))
                 .forEach(check::fault);
-        List<SubjectRow> changed = changed(rows, declared, language, check);
-        return run -> write(changed, declared, language, run);
+        List<SubjectRow> changed = changed(rows, target, language, check);
+        return run -> write(changed, target, language, run);
     }
 
     /** Models before lots, and lots before items; items in the order of the table's key, in which they are inserted fastest. */
-    private List<SubjectRow> locate(FileCheck check) {
-        List<FieldRow> rows = check.wholeRows();
-        String otherwise = check.options().text("subject");
-        Map<String, ProductIdentifier> adopted = subjects.ofSerials(
-                unitOfWork.user().organisation(),
-                rows.stream().map(row -> PassportFile.serialOf(row, otherwise)).toList());
-        List<Optional<ProductIdentifier>> named = rows.stream()
-                .map(row -> Optional.ofNullable(adopted.get(PassportFile.serialOf(row, otherwise)))
-                        .or(() -> ProductIdentifier.read(PassportFile.subjectOf(row, otherwise))))
-                .toList();
-        Map<ProductIdentifier, PassportSubject> found = subjects.findAll(
-                unitOfWork.user().organisation(),
-                named.stream().flatMap(Optional::stream).toList());
+    private static List<SubjectRow> locate(
+            List<FieldRow> rows, List<String> names, PassportAuthors.FoundSubjects found, FileCheck check) {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);
-            named.get(at)
-                    .map(found::get)
-                    .ifPresentOrElse(
-                            subject -> located.add(new SubjectRow(subject, row)),
-                            () -> check.fault(WritingPassports.unknown(PassportFile.subjectOf(row, otherwise))
-                                    .inLine(row.line())));
+            boolean bySerial = PassportFile.isNamedBySerial(row, check.options().text("subject"));
+            PassportSubject subject = found.byText().get(names.get(at));
+            if (subject != null) {
+                located.add(new SubjectRow(
+                        subject, row, bySerial && !found.author().writes(PassportVersions.SERIAL_FIELD)));
+            } else if (bySerial) {
+                // programs know such a row by this code
+                check.fault(row.fault(
+                                PassportVersions.SERIAL_FIELD,
+                                "passports.serial-unknown",
+                                row.text(PassportVersions.SERIAL_FIELD))
+                        .withCode("passports.only-items"));
+            } else {
+                check.fault(WritingPassports.unknown(names.get(at)).inLine(row.line()));
+            }
         }
         located.sort(Comparator.comparing(
                 SubjectRow::subject,
@@ -138,20 +154,31 @@ public class PassportImporter implements Importer {
     }
 
     private List<SubjectRow> changed(
-            List<SubjectRow> rows, DeclaredPassport declared, Language language, FileCheck check) {
+            List<SubjectRow> rows, WritingPassports.WriteTarget target, Language language, FileCheck check) {
         Map<String, PassportVersion> stored = new HashMap<>();
-        VersionPlan plan = new VersionPlan(declared, language, key -> Optional.ofNullable(stored.get(key)));
+        VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
         List<SubjectRow> changed = new ArrayList<>();
         for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
             check.progress(from);
             List<WritingPassports.Located> portion = portion(rows, from);
             stored.clear();
-            stored.putAll(unitOfWork.inOwnDatabase(session -> writing.stored(session, portion)));
+            stored.putAll(
+                    unitOfWork.inDatabaseOf(target.author().brand(), session -> writing.stored(session, portion)));
             for (int at = 0; at < portion.size(); at++) {
                 SubjectRow one = rows.get(from + at);
+                List<FieldFault> forbidden = target.author()
+                        .faults(target.declared(), portion.get(at).change());
+                if (!forbidden.isEmpty()) {
+                    // its preview would show values that the partner may not read
+                    forbidden.forEach(check::fault);
+                    continue;
+                }
                 plan.clear();
                 plan.add(one.subject(), portion.get(at).change());
                 plan.faults().forEach(check::fault);
+                plan.warnings()
+                        .forEach(warning -> check.note(Sentence.of(
+                                "passports.row-implausible", one.row().line(), warning.in(Texts.in(language)))));
                 if (plan.versions().isEmpty()) {
                     check.row(one.row().line(), RowEffect.KEEP, () -> RowChange.of(name(one.subject())));
                 } else {
@@ -197,12 +224,13 @@ public class PassportImporter implements Importer {
                 subject.identifier().code());
     }
 
-    private ListOutcome write(List<SubjectRow> rows, DeclaredPassport declared, Language language, ImportRun run) {
+    private ListOutcome write(
+            List<SubjectRow> rows, WritingPassports.WriteTarget target, Language language, ImportRun run) {
         int versions = 0;
         List<Long> submissions = new ArrayList<>();
         for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
             run.progress(from);
-            ListOutcome outcome = writing.store(declared, portion(rows, from), language, run);
+            ListOutcome outcome = writing.store(target, portion(rows, from), language, run);
             if (!(outcome instanceof ListOutcome.Stored stored)) {
                 return outcome;
             }
@@ -214,7 +242,7 @@ public class PassportImporter implements Importer {
 
     private static List<WritingPassports.Located> portion(List<SubjectRow> rows, int from) {
         return rows.subList(from, Math.min(rows.size(), from + PORTION_ROWS_MAX)).stream()
-                .map(one -> new WritingPassports.Located(one.subject(), PassportFile.changeOf(one.row())))
+                .map(SubjectRow::located)
                 .toList();
     }
 }

@@ -1,13 +1,17 @@
 package com.jitrace.app.passport.writing;
 
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 
 /** What became of a change of passports. */
 public sealed interface PassportOutcome {
-    /** @param submission empty when nothing differed from the newest versions */
-    record Written(int versions, Optional<Long> submission) implements PassportOutcome {}
+    /** @param submission empty when nothing differed from the newest versions, and for a partner */
+    record Written(int versions, Optional<Long> submission, List<Sentence> warnings) implements PassportOutcome {}
+
+    /** @param problems what would stop its publication */
+    record Drafted(List<FieldFault> problems) implements PassportOutcome {}
 
     /** Nothing was stored. */
     record NotWritten(List<FieldFault> faults) implements PassportOutcome {}

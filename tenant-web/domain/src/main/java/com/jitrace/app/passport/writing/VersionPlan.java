@@ -17,15 +17,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Turns the changes of one request into new versions or faults. Models must be added before lots, and lots before items. */
 final class VersionPlan {
+    /** So far beyond its bounds, a value is in a wrong unit. Nearer ones get a warning, because a program may change related values one after the other. */
+    private static final BigDecimal REFUSED_BEYOND_FACTOR = BigDecimal.valueOf(100);
+
     private final DeclaredPassport declared;
     private final PassportSchema schema;
     private final Map<String, PassportField> fields;
@@ -35,6 +40,7 @@ final class VersionPlan {
     private final Map<String, Integer> lines = new HashMap<>();
     private final List<VersionCommitter.NewVersion> versions = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
+    private final List<FieldFault> warnings = new ArrayList<>();
 
     /** @param stored gives the newest version of a key */
     VersionPlan(DeclaredPassport declared, Language language, Function<String, Optional<PassportVersion>> stored) {
@@ -53,10 +59,15 @@ final class VersionPlan {
         return faults;
     }
 
+    List<FieldFault> warnings() {
+        return warnings;
+    }
+
     /** Forgets the versions and faults so far, but not what later changes are checked against. */
     void clear() {
         versions.clear();
         faults.clear();
+        warnings.clear();
     }
 
     private Optional<PassportField> field(String id) {
@@ -78,7 +89,7 @@ final class VersionPlan {
             }
         });
         valuesByKey.put(subject.key(), values);
-        checkRules(subject, refuse);
+        checkRules(subject, id -> !Objects.equals(before.get(id), values.get(id)), refuse);
         if (subject.granularity() == Granularity.ITEM) {
             valuesByKey.remove(subject.key());
         }
@@ -130,13 +141,21 @@ final class VersionPlan {
         return Optional.of(value).filter(one -> isValid(id, one));
     }
 
-    private void checkRules(PassportSubject subject, Consumer<FieldFault> refuse) {
+    private void checkRules(PassportSubject subject, Predicate<String> changed, Consumer<FieldFault> refuse) {
         Map<String, String> all = new HashMap<>();
         subject.keys()
                 .forEach(key -> all.putAll(valuesByKey.computeIfAbsent(
                         key,
                         above ->
                                 stored.apply(above).map(PassportVersion::values).orElse(Map.of()))));
+        List<PassportType.Proportion> touched = declared.type().proportions().stream()
+                .filter(rule -> rule.fields().stream().anyMatch(changed))
+                .toList();
+        Function<BigDecimal, Optional<FieldFault>> beyond = factor -> touched.stream()
+                .flatMap(rule -> implausible(rule, all, factor).stream())
+                .findFirst();
+        beyond.apply(REFUSED_BEYOND_FACTOR)
+                .ifPresentOrElse(refuse, () -> beyond.apply(BigDecimal.ONE).ifPresent(warnings::add));
         for (PassportType.NotAbove rule : declared.type().rules()) {
             number(all, rule.lower())
                     .ifPresent(lower -> number(all, rule.upper())
@@ -149,6 +168,33 @@ final class VersionPlan {
                                     label(rule.upper()),
                                     upper))));
         }
+    }
+
+    private Optional<FieldFault> implausible(
+            PassportType.Proportion rule, Map<String, String> values, BigDecimal factor) {
+        List<BigDecimal> numbers = rule.fields().stream()
+                .flatMap(id -> number(values, id).stream())
+                .toList();
+        if (numbers.size() < rule.fields().size()) {
+            return Optional.empty();
+        }
+        BigDecimal product = numbers.stream().skip(1).reduce(BigDecimal.ONE, BigDecimal::multiply);
+        BigDecimal least = product.multiply(rule.least()).stripTrailingZeros();
+        BigDecimal most = product.multiply(rule.most()).stripTrailingZeros();
+        String unit = field(rule.field())
+                .flatMap(field -> field.attribute().unit())
+                .map(known -> " " + known.symbol())
+                .orElse("");
+        return numbers.getFirst().multiply(factor).compareTo(least) >= 0
+                        && numbers.getFirst().compareTo(most.multiply(factor)) <= 0
+                ? Optional.empty()
+                : Optional.of(FieldFault.of(
+                        rule.field(),
+                        "passports.implausible",
+                        label(rule.field()),
+                        rule.factors().stream().map(this::label).collect(Collectors.joining(" × ")),
+                        least.toPlainString(),
+                        most.toPlainString() + unit));
     }
 
     private Optional<BigDecimal> number(Map<String, String> values, String id) {

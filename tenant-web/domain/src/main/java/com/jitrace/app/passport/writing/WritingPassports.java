@@ -1,39 +1,48 @@
 package com.jitrace.app.passport.writing;
 
 import com.jitrace.app.extension.DeclaredPassport;
-import com.jitrace.app.extension.DeclaredPassports;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.passport.author.PassportAuthor;
+import com.jitrace.app.passport.author.PassportAuthors;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
+import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Language;
+import com.jitrace.spi.ValueType;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Writes new versions of the signed-in brand's passports, all of a request or none. The pack may be "" while only one with a passport is on. */
+/** Writes new versions of a brand's passports for the brand or a permitted partner, all of a request or none. The pack may be "" while only one with a passport is on. */
 @ApplicationScoped
-@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class WritingPassports {
     record Located(PassportSubject subject, PassportChange change) {}
 
+    record WriteTarget(PassportAuthor author, DeclaredPassport declared) {}
+
     private final UnitOfWork unitOfWork;
-    private final DeclaredPassports declaredPassports;
+    private final PassportAuthors authors;
     private final PassportSubjects subjects;
     private final PassportVersions versions;
     private final VersionCommitter committer;
@@ -41,30 +50,108 @@ public class WritingPassports {
     @Inject
     WritingPassports(
             UnitOfWork unitOfWork,
-            DeclaredPassports declaredPassports,
+            PassportAuthors authors,
             PassportSubjects subjects,
             PassportVersions versions,
             VersionCommitter committer) {
         this.unitOfWork = unitOfWork;
-        this.declaredPassports = declaredPassports;
+        this.authors = authors;
         this.subjects = subjects;
         this.versions = versions;
         this.committer = committer;
     }
 
-    /** The passports that the brand can write. */
+    /** The passports that the user can write. */
     public List<DeclaredPassport> types() {
-        return declaredPassports.ofBrand(unitOfWork.user().organisation());
+        return authors.required().stream()
+                .flatMap(author -> author.types().stream())
+                .collect(Collectors.toMap(
+                        type -> type.pack().id(), type -> type, (first, same) -> first, LinkedHashMap::new))
+                .values()
+                .stream()
+                .toList();
     }
 
     /** @param language of the labels in faults */
     public PassportOutcome write(String pack, PassportChange change, Language language) {
-        return withType(
-                pack,
-                declared -> subjects.find(unitOfWork.user().organisation(), change.subject())
-                        .map(subject -> outcome(
-                                store(declared, List.of(new Located(subject, change)), language, ImportRun.DIRECT)))
-                        .orElseGet(() -> new PassportOutcome.NotWritten(List.of(unknown(change.subject())))));
+        return withTarget(pack, change, (target, located) -> {
+            List<FieldFault> warnings = warnings(target, located, language);
+            return outcome(store(target, List.of(located), language, ImportRun.DIRECT), warnings);
+        });
+    }
+
+    /** The same for a form or a draft. These have all values at once, so a warning stops them too. The subject then has no draft. */
+    public PassportOutcome publish(String pack, PassportChange change, Language language) {
+        return withTarget(pack, change, (target, located) -> {
+            List<FieldFault> warnings = warnings(target, located, language);
+            return !warnings.isEmpty()
+                    ? new PassportOutcome.NotWritten(warnings)
+                    : outcome(
+                            store(
+                                    target,
+                                    List.of(located),
+                                    language,
+                                    target.author().isBrand() ? discardingDraft(located.subject()) : ImportRun.DIRECT),
+                            warnings);
+        });
+    }
+
+    private ImportRun discardingDraft(PassportSubject subject) {
+        return new ImportRun() {
+            @Override
+            public ListOutcome portion(Session session, Supplier<ListOutcome> write) {
+                ListOutcome outcome = write.get();
+                if (outcome instanceof ListOutcome.Stored) {
+                    PassportDraft.store(session, subject, "", Map.of(), unitOfWork.now());
+                }
+                return outcome;
+            }
+        };
+    }
+
+    private List<FieldFault> warnings(WriteTarget target, Located located, Language language) {
+        return unitOfWork.readDatabaseOf(
+                target.author().brand(),
+                session -> plan(session, target, List.of(located), language).warnings());
+    }
+
+    /** Replaces the subject's draft, even by values that could not be published yet. Without values it discards the draft. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public PassportOutcome draft(String pack, PassportChange change, Language language) {
+        return withTarget(pack, change, (target, located) -> {
+            List<FieldFault> faults = change.values().entrySet().stream()
+                    .filter(one -> target.declared().field(one.getKey()).isEmpty()
+                            || one.getValue().length() > ValueType.CHARS_MAX)
+                    .map(one -> FieldFault.of(one.getKey(), "passports.draft-field", one.getKey(), ValueType.CHARS_MAX))
+                    .toList();
+            if (!target.author().isBrand()) {
+                return new PassportOutcome.NotWritten(List.of(FieldFault.of("subject", "passports.only-brand")));
+            }
+            return !faults.isEmpty()
+                    ? new PassportOutcome.NotWritten(faults)
+                    : unitOfWork.inOwnDatabase(session -> {
+                        PassportDraft.store(
+                                session,
+                                located.subject(),
+                                target.declared().pack().id(),
+                                change.values(),
+                                unitOfWork.now());
+                        VersionPlan plan = plan(session, target, List.of(located), language);
+                        return new PassportOutcome.Drafted(
+                                Stream.concat(plan.faults().stream(), plan.warnings().stream())
+                                        .toList());
+                    });
+        });
+    }
+
+    private PassportOutcome withTarget(
+            String pack, PassportChange change, BiFunction<WriteTarget, Located, PassportOutcome> work) {
+        return withType(pack, declared -> {
+            PassportAuthors.FoundSubjects found = authors.find(List.of(change.subject()));
+            return Optional.ofNullable(found.byText().get(change.subject()))
+                    .map(subject -> work.apply(new WriteTarget(found.author(), declared), new Located(subject, change)))
+                    .orElseGet(() -> new PassportOutcome.NotWritten(List.of(unknown(change.subject()))));
+        });
     }
 
     /** Gives a product the pack's invented values. */
@@ -79,11 +166,13 @@ public class WritingPassports {
         return FieldFault.of("subject", "passports.subject-unknown", subject);
     }
 
-    private static PassportOutcome outcome(ListOutcome outcome) {
+    private static PassportOutcome outcome(ListOutcome outcome, List<FieldFault> warnings) {
         return switch (outcome) {
             case ListOutcome.Stored stored ->
                 new PassportOutcome.Written(
-                        stored.added(), stored.submissions().stream().findFirst());
+                        stored.added(),
+                        stored.submissions().stream().findFirst(),
+                        warnings.stream().map(FieldFault::why).toList());
             case ListOutcome.NotStored not -> new PassportOutcome.NotWritten(not.faults());
         };
     }
@@ -106,26 +195,47 @@ public class WritingPassports {
     }
 
     /** @param located models before lots, and lots before items */
-    ListOutcome store(DeclaredPassport declared, List<Located> located, Language language, ImportRun run) {
+    ListOutcome store(WriteTarget target, List<Located> located, Language language, ImportRun run) {
+        PassportAuthor author = target.author();
+        List<FieldFault> forbidden = located.stream()
+                .flatMap(one -> author.faults(target.declared(), one.change()).stream())
+                .toList();
+        if (!forbidden.isEmpty()) {
+            return new ListOutcome.NotStored(forbidden);
+        }
         subjects.announce(located.stream().map(Located::subject).toList());
-        String party = committer.party();
-        return unitOfWork.inOwnDatabase(session -> run.portion(session, () -> {
-            List<FieldFault> faults = new ArrayList<>(otherPacks(session, declared, lockProducts(session, located)));
-            Map<String, PassportVersion> stored = stored(session, located);
-            VersionPlan plan = new VersionPlan(declared, language, key -> Optional.ofNullable(stored.get(key)));
-            located.forEach(one -> plan.add(one.subject(), one.change()));
-            faults.addAll(plan.faults());
-            if (!faults.isEmpty()) {
-                return new ListOutcome.NotStored(faults);
-            }
-            return plan.versions().isEmpty()
-                    ? ListOutcome.Stored.NOTHING
-                    : new ListOutcome.Stored(
-                            List.of(),
-                            plan.versions().size(),
-                            0,
-                            List.of(committer.commit(session, party, plan.versions())));
-        }));
+        if (author.isBrand()) {
+            return unitOfWork.inOwnDatabase(
+                    session -> run.portion(session, () -> commit(session, target, located, language)));
+        }
+        // a partner's job is in its own database
+        ListOutcome ofJob = unitOfWork.inOwnDatabase(session -> run.portion(session, () -> ListOutcome.Stored.NOTHING));
+        return ofJob instanceof ListOutcome.Stored
+                ? unitOfWork.inDatabaseOf(author.brand(), session -> commit(session, target, located, language))
+                : ofJob;
+    }
+
+    /** A partner cannot read the brand's submissions, so it is told none. */
+    private ListOutcome commit(Session session, WriteTarget target, List<Located> located, Language language) {
+        List<FieldFault> faults =
+                new ArrayList<>(otherPacks(session, target.declared(), lockProducts(session, located)));
+        VersionPlan plan = plan(session, target, located, language);
+        faults.addAll(plan.faults());
+        if (!faults.isEmpty()) {
+            return new ListOutcome.NotStored(faults);
+        } else if (plan.versions().isEmpty()) {
+            return ListOutcome.Stored.NOTHING;
+        }
+        long submission = committer.commit(session, target.author().publisher(), plan.versions());
+        return new ListOutcome.Stored(
+                List.of(), plan.versions().size(), 0, target.author().isBrand() ? List.of(submission) : List.of());
+    }
+
+    private VersionPlan plan(Session session, WriteTarget target, List<Located> located, Language language) {
+        Map<String, PassportVersion> stored = stored(session, located);
+        VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
+        located.forEach(one -> plan.add(one.subject(), one.change()));
+        return plan;
     }
 
     List<FieldFault> otherPacks(Session session, DeclaredPassport declared, List<String> products) {

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lines one for each line of the bill with traced parts
  * @param refusals why it cannot be built, each with the key of a text that says what to do
+ * @param used the parts that were taken out of a sold item before; they may be built in
  */
-public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
+public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> used) {
     /** Only its brand works on a sold item. */
     static final String SOLD = "assembly.item-sold";
 
@@ -30,13 +31,21 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
      */
     public record Line(Bill.Line designed, long inside, long added) {
         public long missing() {
-            return Math.max(0, designed.quantity() - inside - added);
+            return inside + added >= designed.least() ? 0 : designed.quantity() - inside - added;
         }
     }
 
     public AsBuilt {
         lines = List.copyOf(lines);
         refusals = List.copyOf(refusals);
+    }
+
+    AsBuilt(List<Line> lines, List<Refusal> refusals) {
+        this(lines, refusals, List.of());
+    }
+
+    AsBuilt withUsed(List<String> parts) {
+        return new AsBuilt(lines, refusals, parts);
     }
 
     public boolean complete() {
@@ -83,7 +92,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
                 .toList();
         if (whole) {
             lines.stream()
-                    .filter(line -> line.missing() > 0)
+                    .filter(line -> line.missing() > 0 && !hasTooMuch(bench, line))
                     .forEach(line -> refusals.add(new Refusal(line.designed().part(), "assembly.missing")));
         }
         if (bench.parts().isEmpty() && bench.counted().isEmpty()) {
@@ -101,7 +110,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
     /** The same with further reasons against building in these parts. */
     AsBuilt and(List<Refusal> more) {
         return new AsBuilt(
-                lines, Stream.concat(refusals.stream(), more.stream()).toList());
+                lines, Stream.concat(refusals.stream(), more.stream()).toList(), used);
     }
 
     AsBuilt without(String code) {
@@ -109,13 +118,25 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
                 lines,
                 refusals.stream()
                         .filter(refusal -> !refusal.code().equals(code))
-                        .toList());
+                        .toList(),
+                used);
+    }
+
+    /** A refused amount is not added, and must not count as missing too. */
+    private static boolean hasTooMuch(AssemblySnapshot bench, Line line) {
+        return line.inside()
+                        + bench.counted().stream()
+                                .filter(some ->
+                                        some.productId().equals(line.designed().part()))
+                                .mapToLong(AssemblySnapshot.Counted::quantity)
+                                .sum()
+                > line.designed().most();
     }
 
     private static long room(Bill bill, AssemblySnapshot bench, Map<String, Long> added, String product) {
         long wanted = bill.lines().stream()
                 .filter(line -> line.part().equals(product))
-                .mapToLong(Bill.Line::quantity)
+                .mapToLong(Bill.Line::most)
                 .sum();
         return wanted - bench.inside().getOrDefault(product, 0L) - added.getOrDefault(product, 0L);
     }
@@ -163,6 +184,9 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals) {
     private static Optional<String> fault(AssemblySnapshot.Counted some) {
         if (some.productId().isEmpty()) {
             return Optional.of("assembly.lot-unknown");
+        }
+        if (some.quantity() == 0) {
+            return Optional.of(CountedLots.UNREADABLE);
         }
         return some.quantity() > some.there() ? Optional.of("assembly.stock") : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -13,15 +15,19 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.Act;
+import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
@@ -84,7 +90,7 @@ public class AssemblingItems {
             return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
         }
         LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
-        return compare(look(picked), picked, whole);
+        return compare(look(picked), picked, whole, Optional.empty());
     }
 
     private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Set<String>, LotPicker.Picked> pick) {
@@ -103,7 +109,8 @@ public class AssemblingItems {
                 picked.pieces());
     }
 
-    private AsBuilt compare(AssemblySnapshot bench, LotPicker.Picked picked, boolean whole) {
+    private AsBuilt compare(
+            AssemblySnapshot bench, LotPicker.Picked picked, boolean whole, Optional<PlaceInput> where) {
         return bench.item()
                 .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
                         || item.brand().equals(unitOfWork.user().organisation()))
@@ -114,7 +121,8 @@ public class AssemblingItems {
                                     && picked.products().contains(line.part()))
                             .map(line -> new Refusal(line.part(), "assembly.not-counted"))
                             .toList();
-                    AsBuilt built = AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole)
+                    AsBuilt built = withHistory(
+                                    AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole), bench, item, where)
                             .and(byCode)
                             .and(picked.refusals())
                             .and(heldBack(bench, unitOfWork.user().organisation()))
@@ -128,6 +136,16 @@ public class AssemblingItems {
                             : built.without(AsBuilt.SOLD);
                 })
                 .orElseGet(() -> AsBuilt.withoutBill(bench));
+    }
+
+    private AsBuilt withHistory(
+            AsBuilt built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
+        LocalDate today =
+                TimeZones.day(unitOfWork.now(), where.map(PlaceInput::region).orElse(""));
+        return unitOfWork.readDatabaseOf(item.brand(), session -> {
+            PartHistory history = new PartHistory(session, bench);
+            return built.and(history.expired(today)).withUsed(history.used());
+        });
     }
 
     /** A brand's own item is recorded as made with its first parts. */
@@ -170,8 +188,8 @@ public class AssemblingItems {
         }
         LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
         AssemblySnapshot bench = look(picked);
-        AsBuilt built = compare(bench, picked, whole);
-        return built.refusals().isEmpty() && bench.item().isPresent()
+        AsBuilt built = compare(bench, picked, whole, where);
+        Recorded recorded = built.refusals().isEmpty() && bench.item().isPresent()
                 ? movements.build(
                         Act.ASSEMBLE,
                         work(
@@ -183,6 +201,17 @@ public class AssemblingItems {
                                                 .toList())),
                         where)
                 : new Recorded.NotRecorded(built.refusals());
+        return recorded instanceof Recorded.Waiting waiting
+                ? waiting.with(Stream.concat(
+                                waiting.findings().stream(),
+                                built.used().stream()
+                                        .map(part -> new PackFinding(
+                                                "",
+                                                Finding.Severity.WARN,
+                                                "assembly.used",
+                                                Translated.of("assembly.used", part))))
+                        .toList())
+                : recorded;
     }
 
     /** Takes parts out, for rework or for use elsewhere. The validators check that each part is in the item. */
@@ -200,6 +229,9 @@ public class AssemblingItems {
         AssemblySnapshot bench = look(picked);
         List<Refusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());
+        bench.counted().stream()
+                .filter(some -> some.quantity() == 0)
+                .forEach(some -> refusals.add(new Refusal(some.lot(), CountedLots.UNREADABLE)));
         bench.item().flatMap(this::againstRework).ifPresent(refusals::add);
         bench.parts().stream()
                 .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
@@ -268,6 +300,11 @@ public class AssemblingItems {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     public List<CountedLots.Balance> stock() {
         return reader.balances();
+    }
+
+    /** What people call the lot or part number that a refusal names by its id. */
+    public String name(String subject) {
+        return reader.name(subject);
     }
 
     private static Recorded refused(Refusal refusal) {

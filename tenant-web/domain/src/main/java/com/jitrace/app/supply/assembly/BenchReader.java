@@ -152,4 +152,8 @@ class BenchReader {
     List<CountedLots.Balance> balances() {
         return lots.balances();
     }
+
+    String name(String id) {
+        return lots.name(id);
+    }
 }

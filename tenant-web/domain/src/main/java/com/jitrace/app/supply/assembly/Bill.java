@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.part.Tracing;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +22,21 @@ public record Bill(String product, int version, List<Line> lines) {
      * A number of pieces of one part number.
      *
      * @param part product id of the part number
-     * @param quantity pieces, 1 to 1,000,000
+     * @param quantity a count of its unit, up to 1,000,000 whole ones
      * @param tracing piece: every one is scanned; lot: counted out of a production lot; none: not recorded
      * @param shown whether the product's page shows these parts
+     * @param tolerance by which count an item may have more or less
      */
-    public record Line(String part, long quantity, Tracing tracing, boolean shown) {
+    public record Line(String part, long quantity, Tracing tracing, boolean shown, long tolerance, MaterialUnit unit) {
         public Line {
-            if (quantity < 1 || quantity > QUANTITY_MAX) {
+            if (quantity < 1 || unit.whole(quantity) > QUANTITY_MAX) {
                 throw new IllegalArgumentException("a quantity is 1 to " + QUANTITY_MAX + ", not " + quantity);
             }
+        }
+
+        /** A line of exactly so many pieces. */
+        public Line(String part, long quantity, Tracing tracing, boolean shown) {
+            this(part, quantity, tracing, shown, 0, MaterialUnit.PIECE);
         }
 
         /** A line that the product's page does not show. */
@@ -39,7 +46,29 @@ public record Bill(String product, int version, List<Line> lines) {
 
         /** The same line, shown on the product's page or not. */
         public Line shown(boolean onThePage) {
-            return new Line(part, quantity, tracing, onThePage);
+            return new Line(part, quantity, tracing, onThePage, tolerance, unit);
+        }
+
+        /** Empty when amount or tolerance cannot be read in this unit, or the amount is outside the limits. */
+        public static Optional<Line> read(
+                String part, MaterialUnit unit, String amount, String tolerance, Tracing tracing) {
+            return unit.read(amount)
+                    .filter(count -> count > 0 && unit.whole(count) <= QUANTITY_MAX)
+                    .flatMap(count -> unit.readTolerance(tolerance, count)
+                            .map(spread -> new Line(part, count, tracing, false, spread, unit)));
+        }
+
+        /** Like "35 g ± 2 g". */
+        public String written() {
+            return unit.written(quantity) + (tolerance == 0 ? "" : " ± " + unit.written(tolerance));
+        }
+
+        long least() {
+            return quantity - tolerance;
+        }
+
+        long most() {
+            return quantity + tolerance;
         }
     }
 
@@ -65,6 +94,11 @@ public record Bill(String product, int version, List<Line> lines) {
             return Optional.of("assembly.bill-twice");
         } else if (lines.stream().anyMatch(line -> line.shown() && line.tracing() == Tracing.NONE)) {
             return Optional.of("assembly.bill-shown");
+        } else if (lines.stream().anyMatch(line -> line.least() < 1)) {
+            return Optional.of("material.tolerance-large");
+        } else if (lines.stream()
+                .anyMatch(line -> line.unit() != MaterialUnit.PIECE && line.tracing() == Tracing.PIECE)) {
+            return Optional.of("material.by-piece");
         }
         return Optional.empty();
     }
@@ -76,7 +110,13 @@ public record Bill(String product, int version, List<Line> lines) {
                 version,
                 lines.stream()
                         .map(line -> line.tracing() == Tracing.LOT && parts.contains(line.part())
-                                ? new Line(line.part(), line.quantity(), Tracing.PIECE, line.shown())
+                                ? new Line(
+                                        line.part(),
+                                        line.quantity(),
+                                        Tracing.PIECE,
+                                        line.shown(),
+                                        line.tolerance(),
+                                        line.unit())
                                 : line)
                         .toList());
     }

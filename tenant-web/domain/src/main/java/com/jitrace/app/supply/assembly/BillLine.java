@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.part.Tracing;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -25,6 +26,10 @@ public class BillLine {
     private Tracing tracing;
 
     private boolean shown;
+    private long tolerance;
+
+    @Enumerated(EnumType.STRING)
+    private MaterialUnit unit;
 
     @SuppressWarnings("NullAway.Init")
     protected BillLine() {}
@@ -34,9 +39,11 @@ public class BillLine {
         this.quantity = line.quantity();
         this.tracing = line.tracing();
         this.shown = line.shown();
+        this.tolerance = line.tolerance();
+        this.unit = line.unit();
     }
 
     Bill.Line line() {
-        return new Bill.Line(id.partId(), quantity, tracing, shown);
+        return new Bill.Line(id.partId(), quantity, tracing, shown, tolerance, unit);
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Tracing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -65,5 +67,14 @@ record Bills(Session session) {
                     bill.lines().stream().map(Bill.Line::part).filter(seen::add).forEach(open::add));
         }
         return false;
+    }
+
+    /** The part numbers that the newest bills trace in one of these ways. */
+    List<String> partsInUse(List<Tracing> ways) {
+        return Sql.of(
+                        "SELECT DISTINCT l.part_id FROM bill_line l JOIN bill_of_material b ON b.id = l.bill_id WHERE l.tracing IN (?)"
+                                + " AND NOT EXISTS (SELECT 1 FROM bill_of_material n WHERE n.product_id = b.product_id AND n.version > b.version)",
+                        ways.stream().map(Tracing::name).toList())
+                .texts(session);
     }
 }

@@ -1,6 +1,10 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -14,8 +18,10 @@ import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Stock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Checks the lot, the quantity and the addressee of counted pieces that come in, go out or are handed over. */
@@ -28,6 +34,7 @@ class CountedFlows {
     private final Organisations organisations;
     private final Partners partners;
     private final BenchMovements movements;
+    private final Lots lots;
 
     @Inject
     CountedFlows(
@@ -35,7 +42,9 @@ class CountedFlows {
             Catalogue catalogue,
             Organisations organisations,
             Partners partners,
-            BenchMovements movements) {
+            BenchMovements movements,
+            Lots lots) {
+        this.lots = lots;
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.organisations = organisations;
@@ -51,20 +60,37 @@ class CountedFlows {
                 session -> catalogue.find(session, product).isPresent())) {
             return refused(product, "assembly.bill-product");
         }
+        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session ->
+                lots.find(session, product, label).flatMap(lot -> lot.days().expires()));
+        if (!flow.expires().isBlank()
+                && (flow.lastDay().isEmpty() || (known.isPresent() && !known.equals(flow.lastDay())))) {
+            return new Recorded.NotRecorded(List.of(
+                    new Refusal(label, flow.lastDay().isEmpty() ? "material.expiry-form" : "material.other-expiry")
+                            .withArguments(LotDays.text(known))));
+        }
         return record(
                 unitOfWork.user().organisation(),
                 flow,
-                party -> movements.countLabelled(party, product, label.trim(), flow, where));
+                units -> units.ofProduct(product),
+                (party, counted) -> movements.countLabelled(party, product, label.trim(), counted, where));
     }
 
     Recorded ofLot(OrganisationId brand, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         return lot.matches("[0-9a-f]{32}")
-                ? record(brand, flow, party -> movements.count(party, lot, flow, where))
+                ? record(
+                        brand,
+                        flow,
+                        units -> units.ofLot(lot),
+                        (party, counted) -> movements.count(party, lot, counted, where))
                 : refused(lot, "assembly.lot-unknown");
     }
 
-    private Recorded record(OrganisationId brand, AssemblyRecorder.Flow flow, Function<Party, Recorded> count) {
-        if (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX) {
+    private Recorded record(
+            OrganisationId brand,
+            AssemblyRecorder.Flow flow,
+            Function<MaterialUnits, MaterialUnit> unit,
+            BiFunction<Party, AssemblyRecorder.Flow, Recorded> count) {
+        if (flow.typed().isEmpty() && (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX)) {
             return refused("", "assembly.quantity");
         }
         boolean over = flow.way() == Stock.Flow.OVER;
@@ -75,11 +101,19 @@ class CountedFlows {
         if (party.isEmpty()) {
             return refused("", "capture.not-a-partner");
         }
+        long quantity = CountedLots.count(
+                unitOfWork.readDatabaseOf(brand, session -> unit.apply(new MaterialUnits(session))),
+                flow.quantity(),
+                flow.typed());
+        if (quantity == 0) {
+            return refused(flow.typed(), CountedLots.UNREADABLE);
+        }
         return flow.to()
                         .filter(to -> !partners.mayShip(party.get(), to) || !partners.bothLast(party.get(), to))
                         .isPresent()
                 ? refused("", "partners.not-for-shipping")
-                : count.apply(party.get());
+                : count.apply(
+                        party.get(), new AssemblyRecorder.Flow(flow.way(), quantity, flow.to(), "", flow.expires()));
     }
 
     private static Recorded refused(String subject, String code) {

@@ -1,32 +1,44 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads how many pieces without codes this organisation's parties hold. */
 @ApplicationScoped
 public class CountedLots {
+    static final String UNREADABLE = "material.amount-form";
+
     /**
      * Counted pieces that this organisation holds.
      *
      * @param lot id on the chain
      * @param label as printed, or "" when this organisation does not know it
+     * @param quantity a count of its unit
      */
-    public record Balance(String lot, String label, String productId, long quantity) {}
+    public record Balance(String lot, String label, String productId, long quantity, MaterialUnit unit, LotDays days) {}
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
@@ -44,38 +56,75 @@ public class CountedLots {
         return organisations.parties(self).stream().map(Party::id).toList();
     }
 
+    /** The count of so many whole units, or of a typed amount; 0 if that cannot be read. */
+    static long count(MaterialUnit unit, long whole, String typed) {
+        return unit == MaterialUnit.PIECE && typed.isEmpty()
+                ? whole
+                : unit.read(typed.isEmpty() ? String.valueOf(whole) : typed).orElse(0L);
+    }
+
+    /** Of several products' lots with one label, the one in stock is meant. */
     AssemblySnapshot.Counted counted(Session session, Set<String> own, AssemblyRecorder.Amount some) {
         Genealogy genealogy = new Genealogy(session);
+        ToLongFunction<String> there = id -> own.stream()
+                .flatMap(party -> genealogy.stock(id, party).stream())
+                .mapToLong(CountedStock::qty)
+                .sum();
         String lot = some.lot().matches("[0-9a-f]{32}")
                 ? some.lot()
                 : lots.labelled(session, some.lot().trim()).stream()
-                        .findFirst()
                         .map(ProductionLot::id)
+                        .min(Comparator.comparing(id -> there.applyAsLong(id) == 0))
                         .orElse(some.lot());
-        long there = own.stream()
-                .flatMap(party -> genealogy.stock(lot, party).stream())
-                .mapToLong(CountedStock::qty)
-                .sum();
         return new AssemblySnapshot.Counted(
-                lot, genealogy.lot(lot).map(CertifiedLot::productId).orElse(""), some.quantity(), there);
+                lot,
+                genealogy.lot(Sql.ascii(lot)).map(CertifiedLot::productId).orElse(""),
+                count(new MaterialUnits(session).ofLot(lot), some.quantity(), some.typed()),
+                there.applyAsLong(Sql.ascii(lot)));
     }
 
+    /** Only its brand knows the label, unit and days of a lot. */
     List<Balance> balances() {
-        OrganisationId self = unitOfWork.user().organisation();
-        List<String> own = ownParties(self);
-        return unitOfWork.inDatabaseOf(self, session -> {
-            Genealogy genealogy = new Genealogy(session);
-            return own.stream()
-                    .flatMap(party -> genealogy.stockAt(party).stream())
-                    .map(some -> new Balance(
-                            some.lot(),
-                            lots.label(session, some.lot()).orElse(""),
-                            genealogy
-                                    .lot(some.lot())
-                                    .map(CertifiedLot::productId)
-                                    .orElse(""),
-                            some.qty()))
-                    .toList();
-        });
+        return organisations.parties(unitOfWork.user().organisation()).stream()
+                .flatMap(party -> {
+                    List<CountedStock> held =
+                            unitOfWork.inOwnDatabase(session -> new Genealogy(session).stockAt(party.id()));
+                    return held.isEmpty()
+                            ? Stream.empty()
+                            : unitOfWork
+                                    .inDatabaseOf(
+                                            party.tenant(),
+                                            session -> held.stream()
+                                                    .map(some -> balance(session, party, some))
+                                                    .toList())
+                                    .stream();
+                })
+                .toList();
+    }
+
+    private static Balance balance(Session session, Party holder, CountedStock some) {
+        Optional<ProductionLot> lot = Optional.ofNullable(session.find(ProductionLot.class, some.lot()));
+        Optional<ProductionLot> own = lot.filter(any -> holder.tenant().equals(holder.organisation()));
+        return new Balance(
+                some.lot(),
+                own.map(ProductionLot::label).orElse(""),
+                own.map(ProductionLot::productId).orElse(""),
+                some.qty(),
+                new MaterialUnits(session).ofLot(some.lot()),
+                lot.map(ProductionLot::days).orElse(LotDays.NONE));
+    }
+
+    /** The label of an own lot, or the name of a part number of one of its brands; any other text stays as it is. */
+    String name(String id) {
+        return !id.matches("[0-9a-f]{32}")
+                ? id
+                : unitOfWork
+                        .inOwnDatabase(session -> lots.label(session, id))
+                        .or(() -> organisations.parties(unitOfWork.user().organisation()).stream()
+                                .flatMap(party -> unitOfWork
+                                        .inDatabaseOf(party.tenant(), session -> Catalogue.names(session, List.of(id)))
+                                        .stream())
+                                .findFirst())
+                        .orElse(id);
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -53,6 +55,12 @@ public class DesigningProducts {
                         .map(known -> new Bills(session).of(product).orElse(new Bill(product, 0, List.of()))));
     }
 
+    /** The unit in which the lines of this part number count. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public MaterialUnit unit(String part) {
+        return databases.read(user.required().organisation(), session -> new MaterialUnits(session).ofProduct(part));
+    }
+
     /** Every version of a product's bill, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<BillOfMaterial> versions(String product) {
@@ -76,7 +84,9 @@ public class DesigningProducts {
                                         line.quantity(),
                                         new ShownPart.BuiltIn(now, now),
                                         ShownPart.Maker.UNTOLD,
-                                        ShownPart.Condition.IN_ORDER))
+                                        ShownPart.Condition.IN_ORDER,
+                                        line.unit(),
+                                        false))
                                 .toList());
     }
 

@@ -93,10 +93,10 @@ class LotPicker {
         List<Refusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
-            List<StoredRecord> records =
-                    lots.labelled(session, amount.lot().trim()).isEmpty()
-                            ? new Parts(session).numbered(amount.lot().trim())
-                            : List.of();
+            List<StoredRecord> records = amount.quantity() > 0
+                            && lots.labelled(session, amount.lot().trim()).isEmpty()
+                    ? new Parts(session).numbered(amount.lot().trim())
+                    : List.of();
             if (records.isEmpty()) {
                 counted.add(amount);
                 continue;

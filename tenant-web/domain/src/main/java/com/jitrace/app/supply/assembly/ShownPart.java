@@ -1,13 +1,17 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
+
 /**
  * What everyone may see of the parts of one part number in an item. It has no code, lot, serial number or supplier's name.
  *
  * @param name of the part number
- * @param pieces that are in the item now, at least 1
+ * @param pieces that are in the item now, as a count of the unit; at least 1
  * @param builtIn when they were built in
+ * @param used whether any was taken out of another sold item before
  */
-public record ShownPart(String name, long pieces, BuiltIn builtIn, Maker maker, Condition condition) {
+public record ShownPart(
+        String name, long pieces, BuiltIn builtIn, Maker maker, Condition condition, MaterialUnit unit, boolean used) {
     /**
      * When the pieces were built in.
      *
@@ -38,6 +42,11 @@ public record ShownPart(String name, long pieces, BuiltIn builtIn, Maker maker, 
         HELD,
         /** A recall is in force for a piece, its lot, its batch or its part number. */
         RECALLED
+    }
+
+    /** New parts that are counted in pieces. */
+    public ShownPart(String name, long pieces, BuiltIn builtIn, Maker maker, Condition condition) {
+        this(name, pieces, builtIn, maker, condition, MaterialUnit.PIECE, false);
     }
 
     public ShownPart {

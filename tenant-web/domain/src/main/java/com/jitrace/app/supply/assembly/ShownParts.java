@@ -1,8 +1,10 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.ShownPart.BuiltIn;
 import com.jitrace.app.supply.assembly.ShownPart.Condition;
 import com.jitrace.app.supply.assembly.ShownPart.Maker;
+import com.jitrace.app.sync.readmodel.Genealogy;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,9 +23,8 @@ public record ShownParts(Session session) {
      * Single pieces are checked for recalls and holds of themselves, their lot, their batch and their part number; counted pieces for those of their
      * lot.
      */
-    private static final String QUESTION =
-            """
-            SELECT n.name, SUM(s.pieces), MIN(s.since), MAX(s.latest), BIT_OR(s.makers), MAX(s.recalled), MAX(s.held) FROM (
+    private static final String QUESTION = """
+            SELECT n.name, SUM(s.pieces), MIN(s.since), MAX(s.latest), BIT_OR(s.makers), MAX(s.recalled), MAX(s.held), MAX(s.unit), MAX(s.used) FROM (
               SELECT l.part_id, p.part_last - p.part_first + 1 AS pieces, p.in_time AS since, p.in_time AS latest,
                 (SELECT COALESCE(BIT_OR(CASE WHEN e.author = ? THEN 1 ELSE 2 END), 0) FROM rm_event e
                   WHERE e.ref = p.part_ref AND e.act IN ('commission', 'release')
@@ -38,9 +39,14 @@ public record ShownParts(Session session) {
                   AND (h.scope = 'items' AND h.target = p.part_ref
                       AND h.first_index <= p.part_last AND h.last_index >= p.part_first
                     OR h.scope = 'lot' AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = h.target AND r.ref = p.part_ref
-                      AND r.first_index <= p.part_last AND r.last_index >= p.part_first))) AS held
+                      AND r.first_index <= p.part_last AND r.last_index >= p.part_first))) AS held, l.unit,
+                EXISTS (SELECT 1
+            """ + Genealogy.USED_PARTS + """
+                  AND u.part_ref = p.part_ref AND u.part_first <= p.part_last AND u.part_last >= p.part_first
+                  AND (u.parent_ref <> p.parent_ref OR u.parent_index <> p.parent_index)) AS used
               FROM rm_part p JOIN rm_batch b ON b.ref = p.part_ref
-            """ + SHOWN_LINES.formatted("b.product_id") + """
+            """ + SHOWN_LINES.formatted("b.product_id")
+            + """
               WHERE p.parent_ref = ? AND p.parent_index = ? AND p.out_leaf = 0
               UNION ALL
               SELECT l.part_id, k.qty,
@@ -49,7 +55,7 @@ public record ShownParts(Session session) {
                 0,
                 EXISTS (SELECT 1 FROM rm_recall c WHERE c.lifted_at = 0
                   AND (c.scope = 'product' AND c.target = l.part_id OR c.scope = 'lot' AND c.target = k.lot)),
-                EXISTS (SELECT 1 FROM part_hold h WHERE h.lifted_at = 0 AND h.scope = 'lot' AND h.target = k.lot)
+                EXISTS (SELECT 1 FROM part_hold h WHERE h.lifted_at = 0 AND h.scope = 'lot' AND h.target = k.lot), l.unit, FALSE
               FROM rm_stock k JOIN rm_lot t ON t.id = k.lot
             """ + SHOWN_LINES.formatted("t.product_id") + """
               WHERE k.holder = ? AND k.qty > 0
@@ -90,6 +96,8 @@ public record ShownParts(Session session) {
                 row.getLong(2),
                 new BuiltIn(row.getLong(3), row.getLong(4)),
                 Maker.of(row.getInt(5)),
-                condition);
+                condition,
+                MaterialUnit.valueOf(row.getString(8)),
+                row.getBoolean(9));
     }
 }

@@ -120,7 +120,7 @@ public class UnfinishedItems implements UnfinishedGoods {
                 inside.stream().collect(Collectors.toMap(Inside::product, Inside::pieces, Long::sum));
         return inside.stream().allMatch(some -> some.at() < version.until())
                 && version.bill().lines().stream()
-                        .allMatch(line -> line.tracing() == Tracing.NONE
-                                || pieces.getOrDefault(line.part(), 0L) >= line.quantity());
+                        .allMatch(line ->
+                                line.tracing() == Tracing.NONE || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 }

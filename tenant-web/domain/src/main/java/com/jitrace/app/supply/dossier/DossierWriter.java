@@ -19,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,6 +31,9 @@ import org.hibernate.Session;
 class DossierWriter {
     /** Dossiers that are written at the same time; their documents are read one after the other. */
     private static final int AT_ONCE_MAX = 1;
+
+    /** The check takes 10,000 files. */
+    private static final int DOCUMENTS_MAX = 9_900;
 
     private static final long WAIT_MILLIS_MAX = 10_000;
 
@@ -49,14 +53,16 @@ class DossierWriter {
     }
 
     /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
-    MakingDossiers.Outcome write(SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves) {
+    MakingDossiers.Outcome write(
+            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways) {
         return new OneCheckpoint(chain)
                 .prove(leaves)
-                .map(proofs -> SLOTS.work(() -> pack(who, items, proofs)))
+                .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways)))
                 .orElseGet(() -> new MakingDossiers.NotMade("dossier.not-yet"));
     }
 
-    private MakingDossiers.Outcome pack(SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs) {
+    private MakingDossiers.Outcome pack(
+            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways) {
         OrganisationId self = who.organisation();
         List<String> texts = new ArrayList<>(
                 proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
@@ -66,7 +72,8 @@ class DossierWriter {
         List<Opening> records = databases.of(self, session -> records(session, items, hashes));
         records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
         Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(self, texts);
-        if (documents.isEmpty()) {
+        documents.ifPresent(all -> ways.forEach((hash, content) -> all.put(hash, ItemDossier.Document.of(content))));
+        if (documents.isEmpty() || documents.get().size() > DOCUMENTS_MAX) {
             return new MakingDossiers.NotMade("dossier.too-large");
         }
         Origin.Stretch item = items.get(0);

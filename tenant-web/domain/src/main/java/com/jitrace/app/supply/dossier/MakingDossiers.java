@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.transport.ProvingWays;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -45,9 +47,12 @@ public class MakingDossiers {
     private final TracingParts tracing;
     private final ToldEntries told;
     private final DossierWriter writer;
+    private final ProvingWays ways;
 
     @Inject
-    MakingDossiers(UnitOfWork unitOfWork, TracingParts tracing, ToldEntries told, DossierWriter writer) {
+    MakingDossiers(
+            UnitOfWork unitOfWork, TracingParts tracing, ToldEntries told, DossierWriter writer, ProvingWays ways) {
+        this.ways = ways;
         this.unitOfWork = unitOfWork;
         this.tracing = tracing;
         this.told = told;
@@ -76,9 +81,13 @@ public class MakingDossiers {
         }
         SortedSet<Long> leaves =
                 unitOfWork.inDatabaseOf(who.organisation(), session -> told.leaves(session, trace.get()));
-        if (trace.get().more() || trace.get().deeper() || leaves.size() > ENTRIES_MAX) {
+        Optional<ProvingWays.WayProof> way = ways.of(Pieces.of(items.stream()
+                .map(some -> new Pieces.Stretch(some.ref(), some.span()))
+                .toList()));
+        way.ifPresent(proof -> leaves.addAll(proof.leaves()));
+        if (way.isEmpty() || trace.get().more() || trace.get().deeper() || leaves.size() > ENTRIES_MAX) {
             return new NotMade("dossier.too-large");
         }
-        return writer.write(who, items, leaves);
+        return writer.write(who, items, leaves, way.get().documents());
     }
 }

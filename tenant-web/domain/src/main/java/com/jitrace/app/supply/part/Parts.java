@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,13 @@ public final class Parts {
                 .setParameter("last", last)
                 .setMaxResults(ROWS_MAX)
                 .list();
+    }
+
+    /** The rows {@code serial, ref, item_index} of the single parts whose makers gave them one of these serials. */
+    public static Sql withSerials(Collection<String> serials) {
+        return Sql.of(
+                "SELECT serial, ref, first_index AS item_index FROM part_record WHERE serial IN (?) AND first_index = last_index",
+                serials);
     }
 
     /** Those of these serial numbers that a record of this part number has. */

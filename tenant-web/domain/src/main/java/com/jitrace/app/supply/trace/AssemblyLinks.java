@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
@@ -42,7 +43,11 @@ public class AssemblyLinks {
             for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
                 PartUse.Deed in =
                         new PartUse.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
-                found.add(new Walk.Counted(event.lot(), event.flow().qty(), in));
+                found.add(new Walk.Counted(
+                        event.lot(),
+                        event.flow().qty(),
+                        new MaterialUnits(genealogy.session()).ofLot(event.lot()),
+                        in));
             }
             return found;
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import java.util.Map;
 
 /**
@@ -14,6 +15,8 @@ import java.util.Map;
  * @param sealed of them: not visible to this organisation
  * @param stock counted pieces in stock: by party id
  * @param cut whether the count stopped at the limit
+ * @param unit of the stock
+ * @param byBatch the items that this organisation may see
  */
 public record ImpactSummary(
         long parts,
@@ -24,7 +27,9 @@ public record ImpactSummary(
         Map<String, Long> held,
         long sealed,
         Map<String, Long> stock,
-        boolean cut) {
+        boolean cut,
+        MaterialUnit unit,
+        Map<String, Long> byBatch) {
     /** Most items that are counted. */
     public static final long ITEMS_MAX = 5_000_000;
 

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
+import java.util.Optional;
 
 /**
  * One stop of a trace: items of a batch, or counted pieces of a lot, with the entries that connect it to the previous stop.
@@ -46,8 +47,9 @@ public record Node(int id, int before, int depth, Content content, PartUse.Deed 
      * Counted pieces of a lot.
      *
      * @param lot its label, or its id on the chain
+     * @param amount of a material, with its unit; the count is then rounded up
      */
-    public record Pieces(String lot, String product, long count) implements Content {}
+    public record Pieces(String lot, String product, long count, Optional<String> amount) implements Content {}
 
     /** Items that exist according to the chain, but that this organisation may not see. */
     public record Sealed(long count) implements Content {}

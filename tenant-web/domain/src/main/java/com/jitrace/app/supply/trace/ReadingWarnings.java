@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,12 +16,12 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** Counts the recalled and the held items among the stops of a trace, as far as the organisation was told. */
+/** Counts the recalled, held and used items among the stops of a trace, as far as the organisation was told. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class ReadingWarnings {
     /** Numbers of items. */
-    public record Warning(long recalled, long held) {}
+    public record Warning(long recalled, long held, long used) {}
 
     private final Databases databases;
     private final ReadModel model;
@@ -62,6 +63,10 @@ public class ReadingWarnings {
                         .sum(),
                 runs.stream()
                         .mapToLong(run -> blocked.held(ref, run).cardinality())
-                        .sum());
+                        .sum(),
+                new Genealogy(session)
+                        .used(ref, span)
+                        .get(span.first(), span.last() + 1)
+                        .cardinality());
     }
 }

@@ -137,12 +137,16 @@ class TraceReader {
         Genealogy genealogy = new Genealogy(session);
         Optional<CertifiedLot> lot = genealogy.lot(counted.lot());
         if (lot.isEmpty() && genealogy.flowsOf(counted.lot(), 1).isEmpty()) {
-            return new Node.Sealed(counted.pieces());
+            return new Node.Sealed(counted.unit().whole(counted.pieces()));
         }
         String product = lot.flatMap(known -> catalogue.find(session, known.productId()))
                 .map(Product::name)
                 .orElse("");
-        return new Node.Pieces(label(session, counted.lot()), product, counted.pieces());
+        return new Node.Pieces(
+                label(session, counted.lot()),
+                product,
+                counted.unit().whole(counted.pieces()),
+                counted.unit().amount(counted.pieces()));
     }
 
     private String label(Session session, String lot) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record Walk(List<Step> steps, boolean more, boolean deeper) {
     record Near(Origin.Stretch items, PartUse.Deed in, PartUse.Deed out) implements Found {}
 
     /** Counted pieces of a lot in an item. */
-    record Counted(String lot, long pieces, PartUse.Deed in) implements Found {}
+    record Counted(String lot, long pieces, MaterialUnit unit, PartUse.Deed in) implements Found {}
 
     /** Finds the parts or the parents of items. */
     interface Neighbours {

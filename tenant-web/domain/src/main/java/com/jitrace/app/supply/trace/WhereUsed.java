@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
@@ -192,6 +194,7 @@ public class WhereUsed {
         return databases.of(self, session -> {
             Map<String, Long> byStatus = new TreeMap<>();
             Map<String, Long> held = new TreeMap<>();
+            Map<String, Long> byBatch = new TreeMap<>();
             long[] onTheWay = {0};
             long[] told = {0};
             found.items().byRef.forEach((ref, bits) -> {
@@ -203,6 +206,7 @@ public class WhereUsed {
                     }
                     long count = bits.get(first, Math.min(last, end) + 1).cardinality();
                     told[0] += count;
+                    byBatch.merge(ref, count, Long::sum);
                     byStatus.merge(status, count, Long::sum);
                     if (!addressee.isEmpty()) {
                         onTheWay[0] += count;
@@ -221,7 +225,9 @@ public class WhereUsed {
                     held,
                     items - told[0],
                     stock(session, origin.lot()),
-                    found.cut());
+                    found.cut(),
+                    origin.lot().isEmpty() ? MaterialUnit.PIECE : new MaterialUnits(session).ofLot(origin.lot()),
+                    byBatch);
         });
     }
 

@@ -76,7 +76,7 @@ public class Outbox {
         return store(session, organisation, new OutboxRow(partyId, "ownership", statements, "", clock.millis()));
     }
 
-    /** The same for a statement that repeats an earlier decision, such as one that a restore has lost; it waits for the chain. */
+    /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
     public long addAgain(Session session, OrganisationId organisation, String partyId, Statement statement) {
         return store(
                 session,

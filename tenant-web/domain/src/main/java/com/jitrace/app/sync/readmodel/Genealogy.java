@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,27 @@ public record Genealogy(Session session) {
                                 ref + "/%")
                         .number(session)
                 == 1;
+    }
+
+    /** The end of a query for the rows {@code u} of parts that were taken out of an item after its sale. */
+    public static final String USED_PARTS = """
+            FROM rm_part u WHERE u.out_leaf > 0 AND (SELECT SUM(IF(g.act = 'correct', -1, 1)) FROM rm_event g WHERE g.ref = u.parent_ref
+              AND (g.act IN ('sell', 'claim') OR g.act = 'correct' AND g.prior_status = 'sold')
+              AND u.parent_index BETWEEN g.first_index AND g.last_index AND g.leaf_index < u.out_leaf) > 0
+            """;
+
+    /** The indices of a batch's parts that were taken out of a sold item, as far as they are near these. */
+    public BitSet used(String ref, Run.Span parts) {
+        BitSet used = new BitSet();
+        Sql.of(
+                        "SELECT u.part_first, u.part_last " + USED_PARTS
+                                + " AND u.part_ref = ? AND u.part_first <= ? AND u.part_last >= ?",
+                        ref,
+                        parts.last(),
+                        parts.first())
+                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+                .forEach(span -> used.set(span.first(), span.last() + 1));
+        return used;
     }
 
     /** Largest number of neighbouring items in one query for counted pieces. */

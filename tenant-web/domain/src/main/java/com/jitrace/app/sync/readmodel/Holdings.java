@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.Collection;
 import java.util.List;
 
 /** SQL about the sums of goods and their shipments, for packages that join them with tables of their own. */
@@ -53,5 +54,31 @@ public final class Holdings {
                   e.region AS places, e.author AS holder
                 FROM (?) i JOIN rm_event e ON e.ref = i.ref AND e.act IN ('receive', 'ship', 'sell')
                   AND e.first_index <= i.last_index AND e.last_index >= i.first_index AND e.block_time > i.since""", items);
+    }
+
+    /**
+     * The rows {@code leaf_index, entry, author, to_party, shipped_at, ref, first_index, last_index, via_unit} of a brand's recent shipments from batches
+     * of which some items are still on their way to that party. A gate keeps parts out of the stock by a shipment to itself, which is left out.
+     */
+    public static Sql shipmentsSince(long blockTime) {
+        return Sql.of("""
+                SELECT e.leaf_index, e.entry, e.author, e.to_party, IF(e.captured_at > 0, e.captured_at, e.block_time) AS shipped_at,
+                  e.ref, e.first_index, e.last_index, e.via_unit
+                FROM (SELECT DISTINCT ref, addressee FROM rm_holding WHERE addressee <> '' AND product_id <> '') h
+                JOIN rm_event e ON e.ref = h.ref AND e.act = 'ship' AND e.to_party = h.addressee
+                WHERE e.block_time > ? AND (e.author <> e.to_party
+                  OR NOT EXISTS (SELECT 1 FROM rm_event r WHERE r.leaf_index = e.leaf_index - 1 AND r.act = 'receive'))""", blockTime);
+    }
+
+    /** The rows {@code ref, first_index, last_index, addressee} of these batches' items that are on their way. */
+    public static Sql runsOnTheWay(Collection<String> refs) {
+        return Sql.of(
+                "SELECT ref, first_index, last_index, addressee FROM rm_run WHERE ref IN (?) AND addressee <> ''",
+                refs);
+    }
+
+    /** The rows {@code ref, first_index, last_index} of the items that an entry is about. */
+    public static Sql itemsOfEntry(String entry) {
+        return Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry = ?", entry);
     }
 }

@@ -10,7 +10,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "What an industry pack says about a step or an item")
 public record FindingAnswer(
+        @Schema(description = "Empty for a finding of the platform")
         String pack,
+
         Finding.Severity severity,
 
         @Schema(description = "The pack's own; stable, for programs")

@@ -10,6 +10,8 @@ public final class PageAccess {
     private static final Set<Role> EVERYONE = Set.of(Role.values());
     private static final Set<Role> BRAND = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
     private static final Set<Role> GOODS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR);
+    private static final Set<Role> PASSPORT_AUTHORS =
+            Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
     private static final Set<Role> CHANNELS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR);
     private static final Set<Role> SUPPLIERS = Set.of(Role.SUPPLIER);
     private static final Set<Role> PART_FILES =
@@ -44,8 +46,8 @@ public final class PageAccess {
             Map.entry("/console/numbers.xhtml", GOODS),
             Map.entry("/console/flows.xhtml", CHANNELS),
             Map.entry("/console/flows-export", CHANNELS),
-            Map.entry("/console/passports.xhtml", BRAND),
-            Map.entry("/console/passport.xhtml", BRAND),
+            Map.entry("/console/passports.xhtml", PASSPORT_AUTHORS),
+            Map.entry("/console/passport.xhtml", PASSPORT_AUTHORS),
             Map.entry("/console/passportkeys.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/aftersales.xhtml", Set.of(Role.BRAND_ADMIN)),
             Map.entry("/console/service.xhtml", GOODS),
@@ -106,6 +108,7 @@ public final class PageAccess {
             Map.entry("/console/approvals.xhtml", GATE),
             Map.entry("/console/goods.xhtml", GOODS),
             Map.entry("/console/incoming.xhtml", GOODS),
+            Map.entry("/console/transports.xhtml", TRACERS),
             Map.entry(
                     "/console/despatches.xhtml",
                     Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
@@ -116,6 +119,7 @@ public final class PageAccess {
             Map.entry("/console/item.xhtml", GOODS),
             Map.entry("/console/receive.xhtml", GATE),
             Map.entry("/console/aside.xhtml", GATE),
+            Map.entry("/console/materials.xhtml", GATE),
             Map.entry("/console/suppliers.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR)),
             Map.entry("/console/claim.xhtml", SUPPLIERS),
             Map.entry("/console/gates.xhtml", Set.of(Role.BRAND_ADMIN)),

@@ -9,7 +9,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 
 /** A part number of a brand, with codes that its supplier drew. */
-record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
+public record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
     private static final Body LENGTH = Body.of("name", "length")
             .and("nominal", "10")
             .and("lower", "-0.1")
@@ -17,7 +17,7 @@ record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
             .and("unit", "mm");
 
     /** The part has a length of 10 ± 0.1 mm, and a finish that need not be measured. */
-    static TestSupply drawn(TestBrand brand, TestPartner maker, int count) {
+    public static TestSupply drawn(TestBrand brand, TestPartner maker, int count) {
         String product = brand.product("Shaft");
         Body finish = Body.of("name", "finish").and("words", "matt").and("required", false);
         brand.admin
@@ -59,7 +59,7 @@ record TestSupply(TestBrand brand, TestPartner maker, Batch parts) {
     }
 
     /** A request that registers a part within its tolerance. */
-    Body record(int index, String serial) {
+    public Body record(int index, String serial) {
         Body value = Body.of("name", "length").and("value", "10").and("unit", "mm");
         return Body.of("code", parts.code(index))
                 .and("serial", serial)

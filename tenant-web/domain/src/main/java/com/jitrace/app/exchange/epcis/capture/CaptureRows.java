@@ -149,6 +149,25 @@ record CaptureRows(Session session, long number) {
         return all;
     }
 
+    /** The pending events that may have a position, and are neither refused nor waiting. */
+    Map<Integer, KeptEvent> withPositions() {
+        return pending(
+                Sql.of("body LIKE '%geo:%' AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)", number));
+    }
+
+    /** These remarks say more about their events than the notes so far. */
+    void replaceNotes(List<EventFault> remarks, long now) {
+        if (!remarks.isEmpty()) {
+            Sql.of(
+                            "DELETE FROM epcis_fault WHERE capture = ? AND place IN (?) AND code LIKE ?",
+                            number,
+                            remarks.stream().map(EventFault::event).toList(),
+                            StoredOnly.PREFIX + "%")
+                    .execute(session);
+            warn(remarks, now);
+        }
+    }
+
     void addSteps(List<StepPlan.Planned> steps) {
         LongRows.insert(
                 session,

@@ -88,7 +88,14 @@ class RunningCaptures implements EpcisTask {
                         && unitOfWork.inOwnDatabase(
                                 session -> capture.rows(session).hasErrors()));
         if (stopped || !waves.sendNext(capture)) {
-            capture.change(unitOfWork, rows -> store(capture, rows, stopped));
+            List<EventFault> ofPositions = stopped
+                    ? List.of()
+                    : planning.addWaypoints(unitOfWork.inOwnDatabase(
+                            session -> capture.rows(session).withPositions()));
+            capture.change(unitOfWork, rows -> {
+                rows.replaceNotes(ofPositions, unitOfWork.now());
+                store(capture, rows, stopped);
+            });
             storage.update(unitOfWork.user().organisation());
         }
         return Progress.ADVANCED;

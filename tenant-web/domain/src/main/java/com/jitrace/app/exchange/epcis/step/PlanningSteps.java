@@ -1,6 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
+import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.store.CapturedEntries;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
@@ -25,10 +26,16 @@ public class PlanningSteps {
     private final MappingContexts contexts;
     private final RecordingSteps recording;
     private final AdoptingEventSerials adopting;
+    private final EventWaypoints waypoints;
 
     @Inject
     PlanningSteps(
-            UnitOfWork unitOfWork, MappingContexts contexts, RecordingSteps recording, AdoptingEventSerials adopting) {
+            UnitOfWork unitOfWork,
+            MappingContexts contexts,
+            RecordingSteps recording,
+            AdoptingEventSerials adopting,
+            EventWaypoints waypoints) {
+        this.waypoints = waypoints;
         this.unitOfWork = unitOfWork;
         this.contexts = contexts;
         this.recording = recording;
@@ -80,6 +87,11 @@ public class PlanningSteps {
             checkAll(plan);
         }
         return plan;
+    }
+
+    /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */
+    public List<EventFault> addWaypoints(Map<Integer, KeptEvent> events) {
+        return waypoints.add(events);
     }
 
     /** Whether the serials of these {@linkplain StepPlan#adoptedBatches batches} are found now. */

@@ -6,6 +6,7 @@ import java.util.Locale;
 /** Ordinary reasons for which an event moves nothing. They are notes of its capture, not warnings. */
 public enum StoredOnly {
     NO_STEP("This kind of event is no step of the goods."),
+    WAYPOINT("Its position was added to the transport of its goods, unless that minute had one."),
     OTHER_GOODS("It names no goods that have codes or adopted serials here."),
     CASE_LABEL("It names only labels of cases or pallets, which count from their packing."),
     ALREADY_RECORDED("The same step is recorded already."),

@@ -43,8 +43,12 @@ public class AlertsPage {
                 case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, FAR_CHECK_REGISTRATION, UNRELEASED_REGISTRATION ->
                     "twin";
                 case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
-                case NOT_ARRIVED, LATE_SHIPMENT, MISSING_GOODS_CHECKED, LOST_GOODS_CHECKED, LOST_GOODS_RECORDED ->
-                    "truck";
+                case NOT_ARRIVED,
+                        IMPLAUSIBLE_WAY,
+                        LATE_SHIPMENT,
+                        MISSING_GOODS_CHECKED,
+                        LOST_GOODS_CHECKED,
+                        LOST_GOODS_RECORDED -> "truck";
                 case UNRELEASED_GOODS_CHECKED, CANCELLED_GOODS_CHECKED -> "code";
                 case CONSUMER_REPORT -> "say";
                 case TEST_PURCHASE, SHOP_VISIT -> "find";

@@ -75,7 +75,7 @@ record MapView(Box box, List<String> countries) {
         return most;
     }
 
-    private static Box framed(Box content) {
+    static Box framed(Box content) {
         double fitting = Math.max(content.width(), (double) content.height() * WIDTH / HEIGHT);
         int width = (int) Math.max(WIDTH_UNITS_MIN, MARGIN * fitting);
         int height = width * HEIGHT / WIDTH;

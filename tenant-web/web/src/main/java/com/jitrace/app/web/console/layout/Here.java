@@ -16,8 +16,27 @@ import java.util.stream.Stream;
 @RequestScoped
 public class Here {
     private static final List<String> KEPT = List.of(
-            "id", "draft", "tab", "batch", "code", "of", "way", "gate", "part", "q", "product", "with", "place",
-            "state", "days", "sort", "page", "kind", "partner", "step");
+            "id",
+            "draft",
+            "tab",
+            "batch",
+            "code",
+            "of",
+            "way",
+            "gate",
+            "part",
+            "q",
+            "product",
+            "with",
+            "place",
+            "state",
+            "days",
+            "sort",
+            "page",
+            "kind",
+            "partner",
+            "step",
+            "transport");
 
     /** A parameter of the address. */
     public record Parameter(String name, String value) {}

@@ -39,7 +39,7 @@ final class Menu {
             "account");
 
     private static final Set<String> FOR_PARTS =
-            Set.of("parts", "bill", "suppliers", "receive", "aside", "assemble", "gates", "quality");
+            Set.of("parts", "bill", "materials", "suppliers", "receive", "aside", "assemble", "gates", "quality");
 
     private Menu() {}
 
@@ -76,6 +76,7 @@ final class Menu {
                                 "service",
                                 "parts",
                                 "bill",
+                                "materials",
                                 "suppliers"),
                         new Section("codes", "code", "codes", "designs", "printing", "tags", "licence", "ownkey"),
                         new Section(
@@ -86,6 +87,7 @@ final class Menu {
                                 "pack",
                                 "incoming",
                                 "despatches",
+                                "transports",
                                 "sites",
                                 "sell",
                                 "orders",
@@ -115,6 +117,7 @@ final class Menu {
                                 "pack",
                                 "incoming",
                                 "despatches",
+                                "transports",
                                 "sites",
                                 "sell",
                                 "orders",
@@ -125,13 +128,14 @@ final class Menu {
                 List.of(
                         TODAY,
                         new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
-                        new Section("deliveries", "truck", "deliveries", "despatches", "sites", "printing"),
+                        new Section(
+                                "deliveries", "truck", "deliveries", "despatches", "transports", "sites", "printing"),
                         new Section("notices", "bell", "quality", "questions"));
             case CLERK ->
                 List.of(
                         new Section("till", "cam", "sell"),
                         new Section("receive", "cam", "receive", "aside", "approvals"),
-                        new Section("assemble", "tool", "assemble"),
+                        new Section("assemble", "tool", "assemble", "materials"),
                         TRACE,
                         TODAY);
             case OPERATOR ->

@@ -110,7 +110,7 @@ public class Navigation {
 
     /** What {@link PulseServlet} answers as long as this page is up to date. */
     public String stamp() {
-        return changes.stamp();
+        return changes.stampWith(here.text("transport"));
     }
 
     /** The first letters of a name's first two words. */

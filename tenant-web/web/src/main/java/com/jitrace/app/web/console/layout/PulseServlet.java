@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Objects;
 
 /** Answers open pages with a text that changes when they should be renewed. */
 @WebServlet("/console/pulse")
@@ -22,7 +23,7 @@ public class PulseServlet extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String stamp = changes.stamp();
+        String stamp = changes.stampWith(Objects.requireNonNullElse(request.getParameter("transport"), ""));
         response.setContentType("text/plain; charset=utf-8");
         response.getWriter().write(stamp);
     }

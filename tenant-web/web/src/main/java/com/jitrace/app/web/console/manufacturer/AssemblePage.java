@@ -4,10 +4,10 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AsBuilt;
 import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.text.Spelling;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,6 +16,8 @@ import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class AssemblePage {
+    private static final Pattern LOT_AND_AMOUNT =
+            Pattern.compile("(.{0,99}\\S)\\s+([0-9][0-9.,]*(?: ?[A-Za-z]{1,2}[2²]?)?)");
+
     private final AssemblingItems assembling;
-    private final TraceNames names;
     private final Shell shell;
     private final MovementOutcome outcome;
     private final PlaceField placeField;
@@ -39,10 +43,8 @@ public class AssemblePage {
     private @Nullable AsBuilt built;
 
     @Inject
-    AssemblePage(
-            AssemblingItems assembling, TraceNames names, Shell shell, MovementOutcome outcome, PlaceField placeField) {
+    AssemblePage(AssemblingItems assembling, Shell shell, MovementOutcome outcome, PlaceField placeField) {
         this.assembling = assembling;
-        this.names = names;
         this.shell = shell;
         this.outcome = outcome;
         this.placeField = placeField;
@@ -53,7 +55,7 @@ public class AssemblePage {
         placeField.prefill(place);
     }
 
-    public record Row(String part, long wanted, long inside, long added, long missing) {}
+    public record Row(String part, String wanted, String inside, String added, String missing) {}
 
     /** Why the item cannot be built, and what to do. */
     public record Fault(String subject, String sentence) {}
@@ -78,12 +80,12 @@ public class AssemblePage {
                 : record("destroy", scanned -> assembling.scrap(scanned.parts(), words, place.where()));
     }
 
-    /** The same result with the names of part numbers in place of their ids. */
+    /** The same result with the names of lots and part numbers in place of their ids. */
     private Recorded named(Recorded recorded) {
         return recorded instanceof Recorded.NotRecorded not
                 ? new Recorded.NotRecorded(not.refusals().stream()
                         .map(one -> one.subject().matches("[0-9a-f]{32}")
-                                ? one.withSubject(names.product(one.subject()))
+                                ? one.withSubject(assembling.name(one.subject()))
                                 : one)
                         .toList())
                 : recorded;
@@ -103,12 +105,12 @@ public class AssemblePage {
         List<AssemblyRecorder.Amount> amounts = new ArrayList<>();
         for (String line :
                 counted.isBlank() ? List.<String>of() : counted.lines().toList()) {
-            String[] words = line.trim().split("\\s+(?=\\S+$)");
-            if (words.length != 2 || !words[1].matches("[1-9][0-9]{0,6}")) {
+            Matcher words = LOT_AND_AMOUNT.matcher(Spelling.plain(line).strip());
+            if (!words.matches()) {
                 shell.refuse(shell.say("assembly.counted-line", line.trim()));
                 return Optional.empty();
             }
-            amounts.add(new AssemblyRecorder.Amount(words[0], Long.parseLong(words[1])));
+            amounts.add(AssemblyRecorder.Amount.of(words.group(1), words.group(2)));
         }
         List<String> codes = parts.isBlank() ? List.of() : List.of(parts.trim().split("[\\s,]+"));
         return Optional.of(new AssemblingItems.Scanned(item.trim(), codes, amounts));
@@ -127,12 +129,16 @@ public class AssemblePage {
                 ? List.of()
                 : built.lines().stream()
                         .map(line -> new Row(
-                                names.product(line.designed().part()),
-                                line.designed().quantity(),
-                                line.inside(),
-                                line.added(),
-                                line.missing()))
+                                assembling.name(line.designed().part()),
+                                line.designed().written(),
+                                line.designed().unit().written(line.inside()),
+                                line.designed().unit().written(line.added()),
+                                line.designed().unit().written(line.missing())))
                         .toList();
+    }
+
+    public List<String> used() {
+        return built == null ? List.of() : built.used();
     }
 
     public List<Fault> faults() {
@@ -140,7 +146,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.refusals().stream()
                         .map(refusal -> new Fault(
-                                shell.items(names.product(refusal.subject())), refusal.sentence(shell.text())))
+                                shell.items(assembling.name(refusal.subject())), refusal.sentence(shell.text())))
                         .toList();
     }
 

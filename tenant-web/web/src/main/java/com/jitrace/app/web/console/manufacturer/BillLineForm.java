@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.part.Tracing;
 import java.util.Optional;
@@ -9,15 +10,19 @@ import org.jspecify.annotations.Nullable;
 public final class BillLineForm {
     private String part = "";
     private String quantity = "1";
+    private String tolerance = "";
     private String tracing = Tracing.PIECE.name();
 
-    /** Empty when the quantity is no whole number within the limit. */
-    Optional<Bill.Line> line(boolean shown) {
-        return Optional.of(quantity.trim())
-                .filter(typed -> typed.matches("[1-9][0-9]{0,6}"))
-                .map(Long::parseLong)
-                .filter(count -> count <= Bill.QUANTITY_MAX)
-                .map(count -> new Bill.Line(part, count, Tracing.named(tracing).orElse(Tracing.PIECE), shown));
+    /** Empty when quantity or tolerance cannot be read. A material has no pieces to scan, so the form's first choice means its lot. */
+    Optional<Bill.Line> line(MaterialUnit unit, boolean shown) {
+        Tracing chosen = Tracing.named(tracing).orElse(Tracing.PIECE);
+        return Bill.Line.read(
+                        part,
+                        unit,
+                        quantity,
+                        tolerance,
+                        unit != MaterialUnit.PIECE && chosen == Tracing.PIECE ? Tracing.LOT : chosen)
+                .map(line -> line.shown(shown));
     }
 
     public String getPart() {
@@ -42,5 +47,13 @@ public final class BillLineForm {
 
     public void setTracing(@Nullable String tracing) {
         this.tracing = tracing == null ? "" : tracing;
+    }
+
+    public String getTolerance() {
+        return tolerance;
+    }
+
+    public void setTolerance(@Nullable String tolerance) {
+        this.tolerance = tolerance == null ? "" : tolerance.strip();
     }
 }

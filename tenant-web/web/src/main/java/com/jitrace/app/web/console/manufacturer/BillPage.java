@@ -43,7 +43,7 @@ public class BillPage {
      *
      * @param followed whether the built-in pieces are recorded, without which the product's page cannot show them
      */
-    public record Row(String part, String name, long quantity, String tracing, boolean followed, boolean shown) {}
+    public record Row(String part, String name, String quantity, String tracing, boolean followed, boolean shown) {}
 
     @PostConstruct
     void begin() {
@@ -74,7 +74,7 @@ public class BillPage {
                 .map(line -> new Row(
                         line.part(),
                         names.product(line.part()),
-                        line.quantity(),
+                        line.written(),
                         shell.say("tracing." + line.tracing().name()),
                         line.tracing() != Tracing.NONE,
                         line.shown()))
@@ -92,9 +92,9 @@ public class BillPage {
                         Stream.of(first),
                         further.stream().filter(one -> !one.getPart().isEmpty()))
                 .toList()) {
-            Optional<Bill.Line> line = form.line(shown);
+            Optional<Bill.Line> line = form.line(designing.unit(form.getPart()), shown);
             if (line.isEmpty()) {
-                return shell.refuse(shell.say("assembly.quantity"));
+                return shell.refuse(shell.say("material.amount-form"));
             }
             added.add(line.get());
         }

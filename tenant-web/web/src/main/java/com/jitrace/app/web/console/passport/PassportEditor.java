@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.passport.format.PassportChange;
+import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.passport.reading.OwnPassport;
 import com.jitrace.app.passport.subject.Granularity;
@@ -52,11 +53,14 @@ public class PassportEditor {
 
     @PostConstruct
     void begin() {
-        found = listing.find(asked(), here.text("kind"));
+        found = asked().isEmpty() || listing.authors().isEmpty()
+                ? Optional.empty()
+                : listing.find(asked(), here.text("kind"));
         chapters = found.filter(own -> !own.archived())
                 .flatMap(OwnPassport::declared)
                 .map(declared -> declared.type().chapters().stream()
                         .map(chapter -> chapter(declared, chapter))
+                        .filter(chapter -> !chapter.inputs().isEmpty())
                         .toList())
                 .orElse(List.of());
     }
@@ -65,7 +69,9 @@ public class PassportEditor {
     public String asked() {
         return Stream.of(
                         here.text("of"),
-                        here.text("code"),
+                        here.text("code").isEmpty()
+                                ? ""
+                                : PassportFile.subjectOf(here.text("id"), "", here.text("code")),
                         ProductIdentifier.of(here.text("id"), here.text("batch"), "")
                                 .map(ProductIdentifier::path)
                                 .orElse(here.text("id")))
@@ -78,10 +84,12 @@ public class PassportEditor {
         OwnPassport passport = passport();
         Map<String, String> own = passport.own();
         Map<String, String> inherited = passport.inherited();
-        List<PassportField> missing = passport.missing();
+        List<PassportField> missing = passport.missingInDraft();
+        Map<String, String> drafted = passport.drafted();
         List<PassportInput> inputs = new ArrayList<>();
         for (PassportField field : chapter.fields()) {
-            if (!field.perItem() || passport.subject().granularity() == Granularity.ITEM) {
+            if (passport.author().writes(field.id())
+                    && (!field.perItem() || passport.subject().granularity() == Granularity.ITEM)) {
                 PackField worded = declared.worded(field);
                 String hint = Stream.of(
                                 missing.contains(field) ? shell.say("passports.required") : "",
@@ -97,7 +105,12 @@ public class PassportEditor {
                                 field.basis())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(" · "));
-                inputs.add(new PassportInput(worded, shell.locale(), hint, own.getOrDefault(field.id(), "")));
+                inputs.add(new PassportInput(
+                        worded,
+                        shell.locale(),
+                        hint,
+                        own.getOrDefault(field.id(), ""),
+                        drafted.getOrDefault(field.id(), "")));
             }
         }
         return new InputChapter(
@@ -133,12 +146,6 @@ public class PassportEditor {
         return shell.say("passport.about." + named.granularity().id(), named.gtin(), named.lot(), named.code());
     }
 
-    public String completeness() {
-        return passport().missing().isEmpty()
-                ? shell.say("passports.complete")
-                : shell.say("passports.missing", passport().missing().size());
-    }
-
     public @Nullable String save() {
         return write(Optional.empty());
     }
@@ -148,21 +155,72 @@ public class PassportEditor {
         return write(Optional.of(archived));
     }
 
+    public boolean isOfOwnBrand() {
+        return found.filter(one -> one.author().isBrand()).isPresent();
+    }
+
+    /** When its draft was saved, or "". */
+    public String draftedAt() {
+        return found.flatMap(OwnPassport::draft)
+                .map(draft -> shell.minute(draft.savedAt()))
+                .orElse("");
+    }
+
+    public String completeness() {
+        int missing = passport().missingInDraft().size();
+        return missing == 0
+                ? shell.say("passports.complete")
+                : shell.say(passport().hasCategory() ? "passports.missing" : "passports.missing-at-least", missing);
+    }
+
+    public @Nullable String saveDraft() {
+        return tell(writing.draft(
+                pack(), PassportChange.of(asked(), changed()), shell.text().language()));
+    }
+
+    public @Nullable String discardDraft() {
+        return writing.draft(
+                                pack(),
+                                PassportChange.of(asked(), Map.of()),
+                                shell.text().language())
+                        instanceof PassportOutcome.NotWritten not
+                ? messages.refuse(not.faults())
+                : shell.go("passports", "draft.discarded");
+    }
+
     private @Nullable String write(Optional<Boolean> archived) {
-        Map<String, String> changed = chapters.stream()
+        return tell(writing.publish(
+                pack(),
+                new PassportChange(0, asked(), changed(), archived),
+                shell.text().language()));
+    }
+
+    private Map<String, String> changed() {
+        return chapters.stream()
                 .flatMap(chapter -> chapter.inputs().stream())
                 .filter(PassportInput::isChanged)
                 .collect(Collectors.toMap(PassportInput::id, PassportInput::getValue));
-        String pack = found.flatMap(OwnPassport::declared)
+    }
+
+    private String pack() {
+        return found.flatMap(OwnPassport::declared)
                 .map(declared -> declared.pack().id())
                 .orElse("");
-        return switch (writing.write(
-                pack,
-                new PassportChange(0, asked(), changed, archived),
-                shell.text().language())) {
+    }
+
+    private @Nullable String tell(PassportOutcome outcome) {
+        return switch (outcome) {
             case PassportOutcome.NotWritten not -> messages.refuse(not.faults());
             case PassportOutcome.Written written ->
                 shell.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
+            case PassportOutcome.Drafted drafted
+            when drafted.problems().isEmpty() ->
+                shell.go(here.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
+            case PassportOutcome.Drafted drafted -> {
+                begin();
+                shell.refuse(shell.say("passports.draft-problems"));
+                yield messages.refuse(drafted.problems());
+            }
         };
     }
 }

@@ -29,9 +29,16 @@ public class PassportFilesForm {
     private String pack = "";
     private String subject = "";
     private String subjects = "";
+    private final PassportsPage page;
 
     @Inject
-    PassportFilesForm(WritingPassports writing, MakingRegistryFiles registry, ListMessages messages, Shell shell) {
+    PassportFilesForm(
+            WritingPassports writing,
+            MakingRegistryFiles registry,
+            ListMessages messages,
+            Shell shell,
+            PassportsPage page) {
+        this.page = page;
         this.writing = writing;
         this.registry = registry;
         this.messages = messages;
@@ -39,11 +46,13 @@ public class PassportFilesForm {
     }
 
     public List<SelectItem> types() {
-        return writing.types().stream()
-                .map(one -> new SelectItem(
-                        one.pack().id(),
-                        one.words(one.type().titleKey()).in(shell.text().language())))
-                .toList();
+        return !page.isOwn() && page.permits().isEmpty()
+                ? List.of()
+                : writing.types().stream()
+                        .map(one -> new SelectItem(
+                                one.pack().id(),
+                                one.words(one.type().titleKey()).in(shell.text().language())))
+                        .toList();
     }
 
     public boolean hasHttps() {

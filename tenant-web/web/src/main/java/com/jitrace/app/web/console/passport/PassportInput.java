@@ -14,12 +14,12 @@ public final class PassportInput {
     private String value;
     private String before;
 
-    PassportInput(PackField field, Locale language, String hint, String value) {
+    PassportInput(PackField field, Locale language, String hint, String published, String value) {
         this.field = field;
         this.language = language;
         this.hint = hint;
         this.value = value;
-        this.before = value;
+        this.before = published;
     }
 
     public String id() {

@@ -1,15 +1,21 @@
 package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.ListingPassports;
+import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the brand's passports. */
+/** Lists the brand's passports and drafts, and the brands that let this organisation write values. */
 @Named
 @RequestScoped
 public class PassportsPage {
@@ -17,9 +23,14 @@ public class PassportsPage {
     private final Here here;
     private final Shell shell;
     private @Nullable ListPage<ListingPassports.PassportRow> page;
+    private @Nullable List<PassportAuthor> authors;
+    private @Nullable List<ListingPassports.PassportRow> drafts;
+    private @Nullable Map<String, Integer> missing;
+    private final TraceNames names;
 
     @Inject
-    PassportsPage(ListingPassports listing, Here here, Shell shell) {
+    PassportsPage(ListingPassports listing, Here here, Shell shell, TraceNames names) {
+        this.names = names;
         this.listing = listing;
         this.here = here;
         this.shell = shell;
@@ -52,5 +63,50 @@ public class PassportsPage {
     public String address(ListingPassports.PassportRow row) {
         return "/console/passport.xhtml?of="
                 + here.encoded(listing.identifier(row).path());
+    }
+
+    private Stream<PassportAuthor> authors() {
+        if (authors == null) {
+            authors = listing.authors();
+        }
+        return authors.stream();
+    }
+
+    /** Whether the user has passports of an own brand. */
+    public boolean isOwn() {
+        return authors().anyMatch(PassportAuthor::isBrand);
+    }
+
+    /** A sentence for each other brand. */
+    public List<String> permits() {
+        return authors()
+                .flatMap(author -> author
+                        .permit()
+                        .map(permit -> shell.say(
+                                permit.modelsAndLots() ? "passports.permitted-all" : "passports.permitted-items",
+                                author.publisher().name(),
+                                permit.fields().size()))
+                        .stream())
+                .toList();
+    }
+
+    public List<ListingPassports.PassportRow> drafts() {
+        if (drafts == null) {
+            drafts = listing.drafts(0, ListPage.ROWS_MAX);
+        }
+        return drafts;
+    }
+
+    public String completeness(ListingPassports.PassportRow row) {
+        if (missing == null) {
+            missing = listing.missing(page().rows());
+        }
+        return Optional.ofNullable(missing.get(row.key()))
+                .map(count -> shell.say("passports.missing-short", count))
+                .orElse("");
+    }
+
+    public String author(ListingPassports.PassportRow row) {
+        return names.party(row.writtenBy());
     }
 }

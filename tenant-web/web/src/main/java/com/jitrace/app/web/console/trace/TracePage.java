@@ -73,7 +73,7 @@ public class TracePage {
             String indent,
             String what,
             String address,
-            long count,
+            String count,
             String state,
             String maker,
             String lot,
@@ -155,7 +155,7 @@ public class TracePage {
         if (warnings == null) {
             warnings = warned.of(trace().orElseThrow());
         }
-        return warnings.getOrDefault(node.id(), new ReadingWarnings.Warning(0, 0));
+        return warnings.getOrDefault(node.id(), new ReadingWarnings.Warning(0, 0, 0));
     }
 
     /** The names of the items after the first of a short stop, so that each can be opened. */
@@ -200,6 +200,11 @@ public class TracePage {
                 : "";
     }
 
+    /** The name of the one item at which the trace starts, or "". */
+    public String item() {
+        return start().map(item -> item.items().name()).orElse("");
+    }
+
     public boolean isMore() {
         return trace().map(Trace::more).orElse(false);
     }
@@ -224,9 +229,12 @@ public class TracePage {
                         node.before(),
                         node.depth(),
                         label(node)
-                                + (node.content().count() > 1
-                                        ? " ×" + node.content().count()
-                                        : ""),
+                                + amount(node)
+                                        .map(" "::concat)
+                                        .orElse(
+                                                node.content().count() > 1
+                                                        ? " ×" + node.content().count()
+                                                        : ""),
                         label(node) + " · " + state(node) + " · " + bond(node),
                         address(node),
                         node.content() instanceof Node.Sealed,
@@ -263,7 +271,7 @@ public class TracePage {
                 "\u2014 ".repeat(node.depth()),
                 label(node),
                 address(node),
-                node.content().count(),
+                amount(node).orElseGet(() -> shell.number(node.content().count())),
                 state(node),
                 items == null ? "" : names.party(items.maker()),
                 items != null ? items.lot() : node.content() instanceof Node.Pieces pieces ? pieces.lot() : "",
@@ -272,6 +280,10 @@ public class TracePage {
                 node.content() instanceof Node.Sealed,
                 warning(node),
                 further(node));
+    }
+
+    private static Optional<String> amount(Node node) {
+        return node.content() instanceof Node.Pieces pieces ? pieces.amount() : Optional.empty();
     }
 
     private String label(Node node) {

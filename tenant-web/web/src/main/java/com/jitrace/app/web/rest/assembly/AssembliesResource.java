@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -28,6 +29,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -53,7 +55,10 @@ public class AssembliesResource {
     public record AssemblyComparison(
             boolean complete,
             List<ComparedBillLine> lines,
-            @Schema(description = "Why it cannot be built") List<Answers.Fault> troubles) {}
+            @Schema(description = "Why it cannot be built") List<Answers.Fault> troubles,
+
+            @Schema(description = "The parts that were taken out of a sold item before")
+            Optional<List<String>> used) {}
 
     public record ComparedBillLine(
             @Schema(description = "The part number's id") String part,
@@ -65,17 +70,21 @@ public class AssembliesResource {
             long inside,
 
             @Schema(description = "Pieces of this request") long added,
-            long missing) {
+            long missing,
+
+            @Schema(description = "Of a material, like 2.5 g; the whole numbers are then rounded up")
+            Optional<String> missingAmount) {
         static ComparedBillLine of(AsBuilt.Line line) {
             Bill.Line designed = line.designed();
             return new ComparedBillLine(
                     designed.part(),
-                    designed.quantity(),
+                    designed.unit().whole(designed.quantity()),
                     designed.tracing(),
                     designed.shown(),
-                    line.inside(),
-                    line.added(),
-                    line.missing());
+                    designed.unit().whole(line.inside()),
+                    designed.unit().whole(line.added()),
+                    designed.unit().whole(line.missing()),
+                    designed.unit().amount(line.missing()));
         }
     }
 
@@ -86,7 +95,12 @@ public class AssembliesResource {
             String label,
 
             String product,
-            long quantity) {}
+            long quantity,
+
+            @Schema(description = "Of a material, like 35.5 g; the whole numbers are then rounded up")
+            Optional<String> amount,
+
+            Optional<String> expires) {}
 
     public record BillAnswer(
             String product,
@@ -99,9 +113,7 @@ public class AssembliesResource {
             return new BillAnswer(
                     bill.product(),
                     bill.version(),
-                    bill.lines().stream()
-                            .map(line -> new BillLine(line.part(), line.quantity(), line.tracing(), line.shown()))
-                            .toList());
+                    bill.lines().stream().map(BillLine::of).toList());
         }
     }
 
@@ -111,7 +123,23 @@ public class AssembliesResource {
             Tracing tracing,
 
             @Schema(description = "Whether the product's page shows these parts")
-            boolean shown) {}
+            boolean shown,
+
+            @Schema(description = "Of a material, like 35.5 g; the whole numbers are then rounded up")
+            Optional<String> amount,
+
+            Optional<String> tolerance) {
+        static BillLine of(Bill.Line line) {
+            MaterialUnit unit = line.unit();
+            return new BillLine(
+                    line.part(),
+                    unit.whole(line.quantity()),
+                    line.tracing(),
+                    line.shown(),
+                    unit.amount(line.quantity()),
+                    Optional.of(line.tolerance()).filter(count -> count > 0).map(unit::written));
+        }
+    }
 
     @Inject
     private AssemblingItems assembling;
@@ -141,8 +169,9 @@ public class AssembliesResource {
                 built.complete(),
                 built.lines().stream().map(ComparedBillLine::of).toList(),
                 built.refusals().stream()
-                        .map(refusal -> Answers.Fault.of(refusal.subject(), refusal.code()))
-                        .toList());
+                        .map(refusal -> Answers.Fault.of(refusal.subject(), refusal))
+                        .toList(),
+                Answers.unlessEmpty(built.used()));
     }
 
     @POST
@@ -194,7 +223,13 @@ public class AssembliesResource {
     @Operation(operationId = "listCountedPieces", summary = "List the counted pieces in stock, by lot")
     public List<PieceBalance> stock() {
         return assembling.stock().stream()
-                .map(one -> new PieceBalance(one.lot(), one.label(), one.productId(), one.quantity()))
+                .map(one -> new PieceBalance(
+                        one.lot(),
+                        one.label(),
+                        one.productId(),
+                        one.unit().whole(one.quantity()),
+                        one.unit().amount(one.quantity()),
+                        one.days().expires().map(LocalDate::toString)))
                 .toList();
     }
 
@@ -213,7 +248,7 @@ public class AssembliesResource {
     @Operation(operationId = "saveBillOfMaterial", summary = "Save a new version of a bill of material")
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
     public Response design(@PathParam("product") String product, BillRequest request) {
-        return switch (designing.save(product, request.billLines())) {
+        return switch (designing.save(product, request.billLines(designing::unit))) {
             case DesigningProducts.Saved saved ->
                 Response.status(Response.Status.CREATED)
                         .entity(BillAnswer.of(saved.bill()))

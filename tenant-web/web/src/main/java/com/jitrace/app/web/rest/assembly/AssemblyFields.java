@@ -24,13 +24,16 @@ public interface AssemblyFields {
             @Schema(description = "Its id or, for an own lot, its label")
             String lot,
 
-            @Max(value = Bill.QUANTITY_MAX, message = "at most {value}")
-            long quantity) {
-        private AssemblyRecorder.Amount amount() {
-            if (quantity == 0 || lot.isBlank()) {
+            Optional<@Max(value = Bill.QUANTITY_MAX, message = "at most {value}") Long> quantity,
+
+            @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
+            Optional<String> amount) {
+        private AssemblyRecorder.Amount read() {
+            if ((amount.isEmpty() && Requests.whole(quantity, "quantity") == 0) || lot.isBlank()) {
                 throw Requests.refuse("COUNTED", "Counted pieces have a lot and a quantity from 1.");
             }
-            return new AssemblyRecorder.Amount(lot, quantity);
+            return amount.map(typed -> AssemblyRecorder.Amount.of(lot, typed))
+                    .orElseGet(() -> new AssemblyRecorder.Amount(lot, quantity.orElseThrow()));
         }
     }
 
@@ -38,6 +41,6 @@ public interface AssemblyFields {
         return new AssemblingItems.Scanned(
                 item(),
                 parts().orElse(List.of()),
-                counted().orElse(List.of()).stream().map(CountedPieces::amount).toList());
+                counted().orElse(List.of()).stream().map(CountedPieces::read).toList());
     }
 }

@@ -46,7 +46,13 @@ public sealed interface BenchRequest extends PlaceFields, HasAlternatives {
                     description = "The pieces come in, go out, or are handed over")
             String flow,
 
-            long quantity,
+            Optional<Long> quantity,
+
+            @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
+            Optional<String> amount,
+
+            @Schema(description = "With label: the last day on which the lot may be built in")
+            Optional<String> expires,
 
             @Schema(description = "With OVER: the party that gets them")
             Optional<String> to,
@@ -68,14 +74,19 @@ public sealed interface BenchRequest extends PlaceFields, HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
             Set<String> unused = new HashSet<>(BenchRequest.super.unused(sent));
-            unused.addAll(sent.contains("lot") ? List.of("product", "label") : List.of("brand"));
+            unused.addAll(sent.contains("lot") ? List.of("product", "label", "expires") : List.of("brand"));
             return unused;
         }
 
         AssemblyRecorder.Flow pieces() {
             for (Stock.Flow way : Stock.Flow.values()) {
                 if (way.name().equals(flow.toUpperCase(Locale.ROOT))) {
-                    return new AssemblyRecorder.Flow(way, quantity, to);
+                    return new AssemblyRecorder.Flow(
+                            way,
+                            amount.isPresent() ? 0 : Requests.whole(quantity, "quantity"),
+                            to,
+                            amount.orElse(""),
+                            expires.orElse(""));
                 }
             }
             throw Requests.refuse("FLOW", "The flow must be IN, OUT or OVER.");

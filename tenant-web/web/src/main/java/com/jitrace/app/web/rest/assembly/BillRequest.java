@@ -1,20 +1,29 @@
 package com.jitrace.app.web.rest.assembly;
 
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.Bill;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Valid BillLineRequest>> lines) {
     public record BillLineRequest(
             @Schema(description = "The part number's id") String part,
 
-            @Max(value = Bill.QUANTITY_MAX, message = "at most {value}")
-            long quantity,
+            Optional<@Max(value = Bill.QUANTITY_MAX, message = "at most {value}") Long> quantity,
+
+            @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
+            Optional<String> amount,
+
+            @Schema(description = "How much more or less an item may have, like 2 g or 5 %")
+            Optional<String> tolerance,
 
             @Schema(
                     enumeration = {"PIECE", "LOT", "NONE"},
@@ -23,16 +32,24 @@ public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Vali
 
             @Schema(description = "Whether the product's page shows these parts; false if left out")
             Optional<Boolean> shown) {
-        private Bill.Line line() {
+        private Bill.Line line(MaterialUnit unit) {
+            String typed =
+                    amount.orElseGet(() -> Requests.whole(quantity, "quantity").toString());
             Optional<Tracing> named = Tracing.named(tracing);
-            if (quantity == 0 || named.isEmpty()) {
+            if (typed.equals("0") || named.isEmpty()) {
                 throw Requests.refuse("LINE", "A line has a quantity from 1 and the tracing PIECE, LOT or NONE.");
             }
-            return new Bill.Line(part, quantity, named.get(), shown.orElse(false));
+            return Bill.Line.read(part, unit, typed, tolerance.orElse(""), named.get())
+                    .orElseThrow(() ->
+                            Requests.refuse("LINE", Texts.in(Language.ENGLISH).say("material.amount-form")))
+                    .shown(shown.orElse(false));
         }
     }
 
-    List<Bill.Line> billLines() {
-        return lines.orElse(List.of()).stream().map(BillLineRequest::line).toList();
+    List<Bill.Line> billLines(Function<String, MaterialUnit> units) {
+        return lines.orElse(List.of()).stream()
+                .limit(Bill.LINES_MAX + 1L)
+                .map(one -> one.line(units.apply(one.part())))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.supply.trace.ImpactSummary;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "Everything that now contains some of the goods, at any depth, in numbers")
@@ -27,7 +28,7 @@ public record TraceReach(
         @Schema(description = "Of the items: not visible to this organisation")
         long sealed,
 
-        @Schema(description = "Counted pieces in stock, by party")
+        @Schema(description = "Counted pieces or whole units in stock, by party")
         Map<String, Long> stock,
 
         @Schema(description = "Whether the count stopped at 5,000,000 items")
@@ -42,7 +43,9 @@ public record TraceReach(
                 reach.onTheWay(),
                 reach.held(),
                 reach.sealed(),
-                reach.stock(),
+                reach.stock().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, one -> reach.unit().whole(one.getValue()))),
                 reach.cut());
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.assembly;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.dossier.MakingDossiers;
+import com.jitrace.app.supply.trace.ListingAffectedItems;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.web.rest.Answers;
@@ -14,6 +15,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.BufferedWriter;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -54,6 +60,9 @@ public class TraceResource {
     @Inject
     private MakingDossiers packs;
 
+    @Inject
+    private ListingAffectedItems affected;
+
     @GET
     @Path("back")
     @Operation(operationId = "traceBack", summary = "Trace back to parts and makers")
@@ -73,6 +82,35 @@ public class TraceResource {
     @Operation(operationId = "getTraceReach", summary = "Count how far goods have spread")
     public TraceReach reach(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
         return TraceReach.of(tracing.readReach(named(of)).orElseThrow(Requests::notFound));
+    }
+
+    @GET
+    @Path("affected")
+    @Produces({"text/csv", "application/json"})
+    @Operation(operationId = "downloadAffectedItems", summary = "Download the items that contain it")
+    @APIResponse(
+            responseCode = "200",
+            description = "One row for each item",
+            content = @Content(mediaType = "text/csv"))
+    public Response affected(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
+        return affected.csv(tracing.find(named(of)).orElseThrow(Requests::notFound))
+                .map(TraceResource::download)
+                .orElseGet(() -> Answers.refused(
+                        "NOT_LISTED", "No list was made", List.of(Answers.Fault.of("of", "trace.affected-too-many"))));
+    }
+
+    private static Response download(ListingAffectedItems.AffectedTable table) {
+        StreamingOutput content = bytes -> {
+            Writer out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
+            // spreadsheets read UTF-8 only after this mark
+            out.write('\uFEFF');
+            table.writeTo(out);
+            out.flush();
+        };
+        return Response.ok(content, "text/csv; charset=utf-8")
+                .header("Content-Disposition", "attachment; filename=\"affected-items.csv\"")
+                .header("Cache-Control", "no-store")
+                .build();
     }
 
     @GET

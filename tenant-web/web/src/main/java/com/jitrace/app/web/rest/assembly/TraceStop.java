@@ -53,7 +53,10 @@ public record TraceStop(
         Optional<TraceEntry> in,
 
         @Schema(description = "The entry that separated them again")
-        Optional<TraceEntry> out) {
+        Optional<TraceEntry> out,
+
+        @Schema(description = "Of a material, like 35.5 g; count is then rounded up")
+        Optional<String> amount) {
 
     public record TraceState(String status, String custodian, String addressee, String place, long count) {
         static List<TraceState> of(Standings standings) {
@@ -104,6 +107,7 @@ public record TraceStop(
                 items.map(Node.Items::maker),
                 items.map(Node.Items::records),
                 TraceEntry.of(node.in(), sealed),
-                TraceEntry.of(node.out(), sealed));
+                TraceEntry.of(node.out(), sealed),
+                pieces.flatMap(Node.Pieces::amount));
     }
 }

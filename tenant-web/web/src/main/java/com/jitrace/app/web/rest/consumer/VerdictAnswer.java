@@ -143,6 +143,13 @@ public record VerdictAnswer(
     public record VerdictPart(
             String name,
             long pieces,
+
+            @Schema(description = "Of a material, like 35.5 g")
+            Optional<String> amount,
+
+            @Schema(description = "Present if any was taken out of another sold item")
+            Optional<Boolean> used,
+
             @Schema(description = "Milliseconds since 1970") long firstBuiltIn,
             @Schema(description = "Milliseconds since 1970") long lastBuiltIn,
 

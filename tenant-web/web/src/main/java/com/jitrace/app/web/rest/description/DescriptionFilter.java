@@ -40,6 +40,7 @@ public final class DescriptionFilter implements OASFilter {
             Map.entry("partner", "Partners"),
             Map.entry("route", "Routes and shop orders"),
             Map.entry("site", "Sites"),
+            Map.entry("transport", "Transports"),
             Map.entry("dryrun", "Dry runs of files"),
             Map.entry("alert", "Alerts"),
             Map.entry("industry", "Industry packs"),

@@ -130,8 +130,8 @@ public class DryRunsResource {
 
     @POST
     @Path("passports")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Consumes({"text/csv", Requests.WORKBOOK, "application/ld+json", "application/json"})
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPassportFile", summary = "Try a file of passports")

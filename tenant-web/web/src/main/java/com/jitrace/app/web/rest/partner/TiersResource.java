@@ -85,7 +85,7 @@ public class TiersResource {
 
             @Schema(
                     description =
-                            "DISTRIBUTOR, SHOP, PRINTER, WORKSHOP, CONTRACT_MANUFACTURER, SUPPLIER, ASSEMBLER or PARTS_DISTRIBUTOR")
+                            "DISTRIBUTOR, SHOP, PRINTER, FORWARDER, WORKSHOP, CONTRACT_MANUFACTURER, SUPPLIER, ASSEMBLER or PARTS_DISTRIBUTOR")
             String preset,
 
             @Schema(description = "Countries and regions by name or code, or only *; a distributor may leave them out")

@@ -10,6 +10,7 @@ import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.passport.reading.MakingRegistryFiles;
 import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.passport.writing.PassportOutcome;
 import com.jitrace.app.passport.writing.WritingPassports;
@@ -56,8 +57,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PassportsResource {
-    private static final String SUBJECT = "A GTIN, a code, or a GS1 Digital Link like /01/{gtin}/10/{lot}";
-    private static final String PACK = "Needed when several packs with a passport are on";
+    static final String SUBJECT = "A GTIN, a code, a serial, or a GS1 Digital Link like /01/{gtin}/10/{lot}";
+    static final String PACK = "Needed when several packs with a passport are on";
 
     public record PassportRequest(
             @Schema(description = SUBJECT) String subject,
@@ -89,10 +90,28 @@ public class PassportsResource {
 
             long writtenAt,
 
-            @Schema(description = "PENDING, FINAL or REFUSED")
+            @Schema(description = "PENDING, FINAL or REFUSED; DRAFT in the list of drafts")
             String state,
 
-            boolean archived) {}
+            boolean archived,
+
+            @Schema(description = "How many required fields have no value")
+            Optional<Integer> missing,
+
+            @Schema(description = "The partner that wrote the newest version")
+            Optional<String> writtenBy) {
+        static PassportSummary of(ListingPassports.PassportRow row, Map<String, Integer> missing) {
+            return new PassportSummary(
+                    row.gtin(),
+                    row.granularity().id(),
+                    row.qualifier(),
+                    row.writtenAt(),
+                    row.state(),
+                    row.archived(),
+                    Optional.ofNullable(missing.get(row.key())),
+                    Optional.of(row.writtenBy()).filter(party -> !party.isEmpty()));
+        }
+    }
 
     public record OwnPassportAnswer(
             Map<String, String> values,
@@ -104,7 +123,10 @@ public class PassportsResource {
             List<String> missing,
 
             boolean pending,
-            boolean archived) {}
+            boolean archived,
+
+            @Schema(description = "Changes that are not published")
+            Optional<Map<String, String>> draft) {}
 
     public record PassportFieldAnswer(
             String pack,
@@ -164,20 +186,18 @@ public class PassportsResource {
     public Response all(
             @Parameter(description = "Part of a product's name or GTIN") @QueryParam("q") @DefaultValue("") String text,
             @BeanParam Slice slice) {
-        return slice.list(
+        List<ListingPassports.PassportRow> rows =
+                slice.read(ListingPassports.ROWS_MAX, offset -> listing.list(text, offset, ListingPassports.ROWS_MAX));
+        Map<String, Integer> missing = listing.missing(rows);
+        return slice.answer(
                 ListingPassports.ROWS_MAX,
-                offset -> listing.list(text, offset, ListingPassports.ROWS_MAX),
-                row -> new PassportSummary(
-                        row.gtin(),
-                        row.granularity().id(),
-                        row.qualifier(),
-                        row.writtenAt(),
-                        row.state(),
-                        row.archived()));
+                rows.stream().map(row -> PassportSummary.of(row, missing)).toList(),
+                rows.size());
     }
 
     @GET
     @Path("fields")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "listPassportFields", summary = "List the fields of passports")
     public List<PassportFieldAnswer> fields() {
         return writing.types().stream()
@@ -188,6 +208,7 @@ public class PassportsResource {
 
     @GET
     @Path("values")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "getPassportValues", summary = "Get all values of a passport")
     public OwnPassportAnswer values(
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("")
@@ -198,7 +219,8 @@ public class PassportsResource {
                 passport.inherited(),
                 passport.missing().stream().map(PassportField::id).toList(),
                 passport.pending(),
-                passport.archived());
+                passport.archived(),
+                passport.draft().map(PassportDraft::values));
     }
 
     @GET
@@ -225,11 +247,12 @@ public class PassportsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "writePassport", summary = "Write a passport's next version")
     @APIResponseSchema(value = PassportsWritten.class, responseCode = "202")
     @APIResponse(
             responseCode = "200",
-            description = "Nothing differed",
+            description = "Nothing differed, or a partner has written it",
             content =
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response write(PassportRequest request) {
@@ -241,6 +264,7 @@ public class PassportsResource {
 
     @POST
     @Path("imports")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Consumes({"text/csv", Requests.WORKBOOK, "application/ld+json", "application/json"})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
@@ -252,7 +276,7 @@ public class PassportsResource {
     @APIResponseSchema(value = PassportsWritten.class, responseCode = "202")
     @APIResponse(
             responseCode = "200",
-            description = "Nothing differed",
+            description = "Nothing differed, or a partner has written it",
             content =
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response take(
@@ -298,11 +322,17 @@ public class PassportsResource {
         };
     }
 
-    private static Response answer(PassportOutcome outcome) {
+    static Response answer(PassportOutcome outcome) {
         return switch (outcome) {
+            case PassportOutcome.Drafted drafted ->
+                Response.ok(PassportDraftsResource.DraftSaved.of(drafted)).build();
             case PassportOutcome.NotWritten not -> ListAnswer.refused(not.faults());
             case PassportOutcome.Written written ->
-                answer(written.versions(), written.submission().stream().toList(), List.of(), Optional.empty());
+                answer(
+                        written.versions(),
+                        written.submission().stream().toList(),
+                        written.warnings(),
+                        Optional.empty());
         };
     }
 

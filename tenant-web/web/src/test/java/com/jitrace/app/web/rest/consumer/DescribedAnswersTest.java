@@ -19,6 +19,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -81,7 +82,13 @@ class DescribedAnswersTest {
                 List.of(new Media(SHA256, "application/pdf", 9, "Manual", "en")),
                 Map.of());
         ShownPart part = new ShownPart(
-                "Buckle", 2, new ShownPart.BuiltIn(NOW, NOW), ShownPart.Maker.BRAND, ShownPart.Condition.IN_ORDER);
+                "Buckle",
+                2,
+                new ShownPart.BuiltIn(NOW, NOW),
+                ShownPart.Maker.BRAND,
+                ShownPart.Condition.IN_ORDER,
+                MaterialUnit.GRAM,
+                true);
         Optional<LocalDate> day = Optional.of(LocalDate.EPOCH);
         return new Verdict(
                 State.RECALLED,

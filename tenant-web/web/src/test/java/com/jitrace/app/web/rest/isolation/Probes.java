@@ -19,6 +19,7 @@ final class Probes {
     private static final String LINE = "a line takes only the brand's own codes: see PackingLineIT";
     private static final String WEBHOOKS = "webhooks and their messages: see WebhooksIT";
     private static final String DESPATCHES = "known to sender and receiver alone: see DespatchesIT";
+    private static final String TRANSPORTS = "known to those who take part: see TransportsIT";
     private static final String PASSPORTS = "passports and their grants: see PassportAccessIT";
     private static final String ROUTES = "routes, receipts and shop orders: see RouteAccessIT and ShopOrdersIT";
     private static final String DOMAINS = "domains and logos: see BrandDomainsIT";
@@ -76,12 +77,20 @@ final class Probes {
             Map.entry("/api/v1/webhooks/{id}/secrets", WEBHOOKS),
             Map.entry("/api/v1/webhooks/{id}/tests", WEBHOOKS),
             Map.entry("/api/v1/webhooks/{id}/replays", WEBHOOKS),
+            Map.entry("/api/v1/transports", TRANSPORTS),
+            Map.entry("/api/v1/transports/{id}", TRANSPORTS),
+            Map.entry("/api/v1/transports/{id}/endings", TRANSPORTS),
+            Map.entry("/api/v1/transports/{id}/links", TRANSPORTS),
+            Map.entry("/api/v1/transports/{id}/waypoints", TRANSPORTS),
             Map.entry("/api/v1/despatches", DESPATCHES),
             Map.entry("/api/v1/despatches/{id}", DESPATCHES),
             Map.entry("/api/v1/despatches/{id}/surplus", DESPATCHES),
             Map.entry("/api/v1/passports", PASSPORTS),
             Map.entry("/api/v1/passports/imports", PASSPORTS),
             Map.entry("/api/v1/passports/registry-files", PASSPORTS),
+            Map.entry("/api/v1/passport-drafts", "drafts and permits: see PassportWorkIT"),
+            Map.entry("/api/v1/passport-drafts/publications", "drafts and permits: see PassportWorkIT"),
+            Map.entry("/api/v1/passport-permits", "drafts and permits: see PassportWorkIT"),
             Map.entry("/api/v1/passport-grants", PASSPORTS),
             Map.entry("/api/v1/passport-grants/{id}/confirmations", PASSPORTS),
             Map.entry("/api/v1/passport-grants/{id}", PASSPORTS),
@@ -337,6 +346,8 @@ final class Probes {
             of("/api/v1/trace/back", Kind.CODE),
             of("/api/v1/trace/forward", Kind.BATCH),
             of("/api/v1/trace/reach", Kind.CODE),
+            of("/api/v1/trace/affected", Kind.CODE),
+            post("/api/v1/materials", "{\"product\":\"ID\",\"unit\":\"PIECE\"}", Kind.PRODUCT),
             of("/api/v1/trace/pack", Kind.CODE));
 
     private Probes() {}

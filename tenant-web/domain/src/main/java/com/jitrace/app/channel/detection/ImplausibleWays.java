@@ -1,0 +1,81 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.goods.transport.Transport;
+import com.jitrace.app.goods.transport.TransportJudged;
+import com.jitrace.app.goods.transport.TransportRows;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Keeps one alert for each transport whose positions jump, or whose goods were received far from them. */
+@ApplicationScoped
+class ImplausibleWays implements Subscriber {
+    private final Databases databases;
+    private final RaisingAlerts raising;
+
+    @Inject
+    ImplausibleWays(Databases databases, RaisingAlerts raising) {
+        this.databases = databases;
+        this.raising = raising;
+    }
+
+    @Override
+    public String name() {
+        return "implausible-ways";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(TransportJudged.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        String id = event.as(TransportJudged.class).transport();
+        return databases.of(brand, session -> {
+            new TransportRows(session)
+                    .find(id)
+                    .filter(Transport::isImplausible)
+                    .ifPresentOrElse(
+                            transport -> raising.raise(session, finding(session, transport)),
+                            () -> raising.end(session, AlertKind.IMPLAUSIBLE_WAY, id));
+            return Result.DONE;
+        });
+    }
+
+    /** A jump alone is often a fault of the device. */
+    private static AlertFinding finding(Session session, Transport transport) {
+        List<AlertFinding.Reason> reasons = new ArrayList<>();
+        if (transport.receiptKm() > 0) {
+            reasons.add(new AlertFinding.Reason("far-receipt", transport.receiptKm()));
+        }
+        if (transport.jumpKm() > 0) {
+            reasons.add(new AlertFinding.Reason("way-jump", transport.jumpKm()));
+        }
+        String partner = Stream.of(transport.sender(), transport.receiver())
+                .filter(party -> new PartnerRows(session).name(party).isPresent())
+                .findFirst()
+                .orElse("");
+        return new AlertFinding(
+                AlertKind.IMPLAUSIBLE_WAY,
+                transport.id(),
+                transport.receiptKm() > 0 ? Strength.STRONG : Strength.MEDIUM,
+                partner,
+                AlertFinding.Goods.MIXED,
+                new AlertFinding.Extent(transport.items(), reasons.size(), List.of()),
+                reasons);
+    }
+}

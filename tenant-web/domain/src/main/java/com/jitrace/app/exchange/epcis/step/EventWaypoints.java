@@ -1,0 +1,146 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.exchange.epcis.format.Epc;
+import com.jitrace.app.exchange.epcis.format.EpcisEvent;
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.transport.AddedWaypoints;
+import com.jitrace.app.goods.transport.AddingWaypoints;
+import com.jitrace.app.goods.transport.ReportedPosition;
+import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Turns the events of goods on their way whose read point is a geo URI (RFC 5870) into waypoints. Taking the same events again adds nothing. */
+@ApplicationScoped
+class EventWaypoints {
+    private static final Set<String> STEPS = Set.of("loading", "departing", "transporting", "arriving", "unloading");
+    private static final Pattern GEO =
+            Pattern.compile("(?i)geo:(-?#),(-?#)(?:,-?#)?(?:;crs=wgs84)?(?:;u=(#))?(?!.*;crs=)(?:;.*)?"
+                    .replace("#", "[0-9]+(?:\\.[0-9]+)?"));
+
+    /** The goods of one event travel together, so some of them are enough to find the transport. */
+    private static final int EPCS_MAX = 200;
+
+    private record NamedByEvent(List<String> epcs, List<String> transactions) {}
+
+    private record Placed(int place, ReportedPosition position) {}
+
+    private final UnitOfWork unitOfWork;
+    private final CodeLookup codeLookup;
+    private final AddingWaypoints adding;
+
+    @Inject
+    EventWaypoints(UnitOfWork unitOfWork, CodeLookup codeLookup, AddingWaypoints adding) {
+        this.unitOfWork = unitOfWork;
+        this.codeLookup = codeLookup;
+        this.adding = adding;
+    }
+
+    /** Returns a note or a warning for each such event. */
+    List<EventFault> add(Map<Integer, KeptEvent> events) {
+        List<EventFault> remarks = new ArrayList<>();
+        Map<NamedByEvent, List<Placed>> byGoods = new LinkedHashMap<>();
+        events.forEach((place, kept) -> {
+            EpcisEvent event = kept.event();
+            String uri = String.join("", event.texts("readPoint/id"));
+            if (uri.startsWith("geo:") && STEPS.contains(event.word("bizStep")) && !event.declaresError()) {
+                NamedByEvent named = new NamedByEvent(
+                        event.epcs(EpcisEvent.EPC_FIELDS).stream()
+                                .limit(EPCS_MAX)
+                                .toList(),
+                        event.texts("bizTransactionList/bizTransaction"));
+                position(uri, event.time())
+                        .ifPresentOrElse(
+                                position -> byGoods.computeIfAbsent(named, first -> new ArrayList<>())
+                                        .add(new Placed(place, position)),
+                                () -> remarks.add(warning(place, Sentence.of("waypoint.geo-form"))));
+            }
+        });
+        byGoods.forEach((named, placed) -> remarks.addAll(add(named, placed)));
+        return remarks;
+    }
+
+    private List<EventFault> add(NamedByEvent named, List<Placed> placed) {
+        // the account may have been disabled since it sent the document
+        List<AddedWaypoints> results = ListingDespatches.TRADERS.stream().anyMatch(unitOfWork.user()::has)
+                ? adding.addToLoad(
+                        load(named), placed.stream().map(Placed::position).toList(), Waypoint.WaypointSource.EPCIS)
+                : List.of();
+        return IntStream.range(0, placed.size())
+                .mapToObj(index -> {
+                    List<Sentence> refusals = results.stream()
+                            .flatMap(one -> Stream.ofNullable(one.refused().get(index)))
+                            .toList();
+                    int place = placed.get(index).place();
+                    return refusals.size() < results.size()
+                            ? StoredOnly.WAYPOINT.of(place)
+                            : warning(
+                                    place,
+                                    refusals.isEmpty() ? Sentence.of("waypoint.no-transport") : refusals.getFirst());
+                })
+                .toList();
+    }
+
+    private static Optional<ReportedPosition> position(String uri, long at) {
+        return Optional.of(GEO.matcher(uri))
+                .filter(Matcher::matches)
+                .map(geo -> new ReportedPosition(
+                        Double.parseDouble(geo.group(1)),
+                        Double.parseDouble(geo.group(2)),
+                        Double.parseDouble(Objects.requireNonNullElse(geo.group(3), "0")),
+                        at));
+    }
+
+    /** A tracking number is the last part of a business transaction, an SSCC, a GINC or a GSIN. */
+    private AddingWaypoints.NamedLoad load(NamedByEvent named) {
+        Stream<String> numbers = Stream.concat(
+                named.transactions().stream()
+                        .map(uri -> uri.substring(Math.max(uri.lastIndexOf(':'), uri.lastIndexOf('/')) + 1)),
+                named.epcs().stream()
+                        .flatMap(epc -> Stream.of("00", "401", "402").map(key -> Epc.part(epc, key))));
+        List<Pieces.Stretch> items =
+                codeLookup
+                        .locate(codeLookup
+                                .read(unitOfWork.user().organisation(), named.epcs())
+                                .values())
+                        .values()
+                        .stream()
+                        .map(item -> new Pieces.Stretch(item.ref(), new Run.Span(item.index(), item.index())))
+                        .toList();
+        return new AddingWaypoints.NamedLoad(
+                filled(numbers),
+                Pieces.of(items),
+                filled(named.epcs().stream().map(DocumentGoods::label).map(Sql::ascii)));
+    }
+
+    private static Set<String> filled(Stream<String> texts) {
+        return texts.filter(text -> !text.isBlank()).collect(Collectors.toSet());
+    }
+
+    private static EventFault warning(int place, Sentence why) {
+        return new EventFault(
+                place, why.key(), "The event is stored, but gives no waypoint. " + why.in(Texts.in(Language.ENGLISH)));
+    }
+}

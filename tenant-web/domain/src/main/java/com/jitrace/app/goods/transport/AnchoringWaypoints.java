@@ -1,0 +1,103 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Outcome;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Commits a brand's new waypoints to the chain. Many transports share one note at fixed times, so the chain does not show when a lorry moves. */
+@ApplicationScoped
+class AnchoringWaypoints implements Chore {
+    private static final Duration EACH = Duration.ofMinutes(15);
+    private static final Duration AFTER_REFUSAL = Duration.ofHours(1);
+    private static final int LEGS_PER_NOTE_MAX = 256;
+    private static final int LEGS_PER_RUN_MAX = 8 * LEGS_PER_NOTE_MAX;
+    private static final int NOTES_PER_RUN_MAX = 100;
+
+    private record OpenNote(String hash, long outboxId) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final ChainRules rules;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+
+    @Inject
+    AnchoringWaypoints(
+            UnitOfWork unitOfWork, Organisations organisations, ChainRules rules, Outbox outbox, ChainGateway chain) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.rules = rules;
+        this.outbox = outbox;
+        this.chain = chain;
+    }
+
+    static long nextTime(long now) {
+        return (now / EACH.toMillis() + 1) * EACH.toMillis();
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        Sql first = Sql.of(
+                "SELECT LEAST((SELECT COALESCE(MIN(seal_due), ?) FROM transport WHERE seal_due > 0),"
+                        + " (SELECT COALESCE(MIN(due_at), ?) FROM transport_note WHERE leaf_index = 0))",
+                NEVER,
+                NEVER);
+        return (session, look) -> rules.haveNotes() ? first.number(session) : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        long now = unitOfWork.now();
+        List<String> due = unitOfWork.readDatabaseOf(
+                brand,
+                Sql.of("SELECT id FROM transport WHERE seal_due BETWEEN 1 AND ? LIMIT ?", now, LEGS_PER_RUN_MAX)
+                        ::texts);
+        for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
+            List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
+            unitOfWork.inDatabaseOf(brand, session -> {
+                new LegRows(session).seal(some, unitOfWork::newId, now);
+                return true;
+            });
+        }
+        String party = organisations.brandParty(brand);
+        unitOfWork.inDatabaseOf(brand, session -> {
+            for (OpenNote note : Sql.of(
+                            "SELECT hash, outbox_id FROM transport_note WHERE leaf_index = 0 AND due_at <= ? LIMIT ? FOR UPDATE",
+                            now,
+                            NOTES_PER_RUN_MAX)
+                    .list(session, OpenNote.class)) {
+                advance(session, brand, party, note)
+                        .ifPresent(change -> Sql.of("UPDATE transport_note SET ? WHERE hash = ?", change, note.hash())
+                                .execute(session));
+            }
+            return true;
+        });
+    }
+
+    /** The change of its row; empty while the chain has not decided. */
+    private Optional<Sql> advance(Session session, OrganisationId brand, String party, OpenNote note) {
+        if (note.outboxId() == 0) {
+            return Optional.of(Sql.of("outbox_id = ?", outbox.addAgain(session, brand, party, new Note(note.hash()))));
+        } else if (outbox.refused(session, note.outboxId()).isPresent()) {
+            return Optional.of(Sql.of("outbox_id = 0, due_at = ?", unitOfWork.now() + AFTER_REFUSAL.toMillis()));
+        }
+        // entries follow their batch's own leaf
+        return outbox.certified(session, note.outboxId())
+                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
+                        ? Optional.of(Sql.of("leaf_index = ?", batch.firstIndex() + 1 + sent.firstEntry()))
+                        : Optional.empty());
+    }
+}

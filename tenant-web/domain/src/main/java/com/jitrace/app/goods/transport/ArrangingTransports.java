@@ -1,0 +1,143 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets the sender, the receiver or the brand put shipments into a transport, and say who carries it. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ArrangingTransports {
+    private final UnitOfWork unitOfWork;
+    private final TransportAccess access;
+    private final OpenShipments shipments;
+    private final Partners partners;
+    private final Events events;
+
+    @Inject
+    ArrangingTransports(
+            UnitOfWork unitOfWork, TransportAccess access, OpenShipments shipments, Partners partners, Events events) {
+        this.unitOfWork = unitOfWork;
+        this.access = access;
+        this.shipments = shipments;
+        this.partners = partners;
+        this.events = events;
+    }
+
+    /** Newest first. */
+    public List<OpenShipment> openShipments() {
+        return access.ownParties().stream()
+                .flatMap(party -> shipments.of(party).shipments().stream())
+                .sorted(Comparator.comparingLong(OpenShipment::id).reversed())
+                .toList();
+    }
+
+    /** The partners that this organisation can name as a forwarder. */
+    public List<Partners.Addressee> forwarders() {
+        return partners.addressees(unitOfWork.user().organisation());
+    }
+
+    /** Opens one transport for each sender and receiver among the chosen shipments, and gives their ids. */
+    public ListOutcome open(Predicate<OpenShipment> chosen, Forwarding typed) {
+        return withChecked(typed, Optional.empty(), forwarding -> {
+            List<String> ids = new ArrayList<>();
+            for (Party party : access.ownParties()) {
+                OpenShipments.Found found = shipments.of(party);
+                found.shipments().stream()
+                        .filter(chosen)
+                        .collect(Collectors.groupingBy(one -> one.sender() + one.receiver()))
+                        .values()
+                        .forEach(together ->
+                                store(together, found.lastLeaf(), forwarding).ifPresent(ids::add));
+            }
+            return ids.isEmpty()
+                    ? refused("shipments", "transport.no-shipment")
+                    : new ListOutcome.Stored(ids, ids.size(), 0, List.of());
+        });
+    }
+
+    private Optional<String> store(List<OpenShipment> together, long lastLeaf, Forwarding forwarding) {
+        String id = unitOfWork.newId();
+        OrganisationId brand = together.getFirst().brand();
+        access.announce(id, brand, forwarding.partner());
+        return unitOfWork.inDatabaseOf(brand, session -> {
+            TransportRows rows = new TransportRows(session);
+            if (!rows.insert(id, together, lastLeaf, unitOfWork.now())) {
+                return Optional.empty();
+            }
+            rows.setForwarding(id, forwarding);
+            events.publish(session, new TransportChanged(id, 0));
+            return Optional.of(id);
+        });
+    }
+
+    /** Empty when this organisation has no such transport. */
+    public Optional<ListOutcome> change(String id, Forwarding typed) {
+        return arranged(id)
+                .map(found -> found.transport().endsAt() <= unitOfWork.now()
+                        ? refused("", "transport.ended")
+                        : withChecked(typed, Optional.of(found.transport()), forwarding -> {
+                            access.announce(found.transport().id(), found.brand(), forwarding.partner());
+                            return unitOfWork.inDatabaseOf(found.brand(), session -> {
+                                new TransportRows(session).setForwarding(id, forwarding);
+                                return new ListOutcome.Stored(List.of(id), 0, 1, List.of());
+                            });
+                        }));
+    }
+
+    /** For a receiver that records no receipt. False when this organisation has no such transport. */
+    public boolean end(String id) {
+        return arranged(id)
+                .map(found -> unitOfWork.inDatabaseOf(found.brand(), session -> {
+                    new TransportRows(session).end(id, unitOfWork.now());
+                    return true;
+                }))
+                .orElse(false);
+    }
+
+    private Optional<VisibleTransport> arranged(String id) {
+        Optional<VisibleTransport> found = access.find(id);
+        if (found.filter(VisibleTransport::asForwarder).isPresent()) {
+            throw new NotAllowed("only its sender, receiver or brand changes a transport");
+        }
+        return found;
+    }
+
+    /** The present forwarder may stay, although another party has named it. */
+    private ListOutcome withChecked(
+            Forwarding typed, Optional<Transport> present, Function<Forwarding, ListOutcome> work) {
+        if (Math.max(typed.name().length(), typed.trackingNumber().length()) > Forwarding.CHARACTERS_MAX) {
+            return refused("", "transport.too-long", Forwarding.CHARACTERS_MAX);
+        } else if (typed.partner().isEmpty()) {
+            return work.apply(typed);
+        }
+        return Stream.concat(
+                        present.map(one -> new Partners.Addressee(one.forwarder(), one.forwarderName())).stream(),
+                        forwarders().stream())
+                .filter(one -> one.party().equals(typed.partner()))
+                .findFirst()
+                .map(one -> work.apply(new Forwarding(one.party(), one.name(), typed.trackingNumber(), typed.byAir())))
+                .orElseGet(() -> refused("forwarder", "transport.forwarder-unknown"));
+    }
+
+    private static ListOutcome refused(String field, String key, Object... arguments) {
+        return new ListOutcome.NotStored(List.of(FieldFault.of(field, key, arguments)));
+    }
+}

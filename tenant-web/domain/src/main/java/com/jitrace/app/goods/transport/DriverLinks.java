@@ -1,0 +1,104 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Gives out and takes the links with which a driver, who has no account, adds positions to one transport. A link reads neither goods nor positions. */
+@ApplicationScoped
+public class DriverLinks {
+    static final Duration VALID_MAX = Duration.ofDays(30);
+
+    /** The transport, the party that gave the link out, and the secret. */
+    private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{32})([0-9a-f]{32})[\\w-]{43}");
+
+    /** @param url is not stored, so it can be shown only now */
+    public record DriverLink(SecretText url, long expires) {}
+
+    private final UnitOfWork unitOfWork;
+    private final TransportAccess access;
+    private final Partnerships partnerships;
+    private final WaypointWriter writer;
+    private final BaseUrl base;
+    private final RandomGenerator random;
+
+    @Inject
+    DriverLinks(
+            UnitOfWork unitOfWork,
+            TransportAccess access,
+            Partnerships partnerships,
+            WaypointWriter writer,
+            BaseUrl base,
+            RandomGenerator random) {
+        this.unitOfWork = unitOfWork;
+        this.access = access;
+        this.partnerships = partnerships;
+        this.writer = writer;
+        this.base = base;
+        this.random = random;
+    }
+
+    /** Replaces the transport's earlier link. Empty unless this organisation has such a transport on its way. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public Optional<DriverLink> create(String id) {
+        return access.find(id)
+                .filter(found -> found.transport().endsAt() > unitOfWork.now())
+                .map(found -> {
+                    String token = found.transport().id() + found.party() + Secrets.random(random);
+                    long until = unitOfWork.now() + VALID_MAX.toMillis();
+                    return unitOfWork.inDatabaseOf(found.brand(), session -> {
+                        new TransportRows(session)
+                                .set(
+                                        id,
+                                        "token_hash = ?, link_party = ?, link_until = ?",
+                                        Secrets.sha256(token),
+                                        found.party(),
+                                        until);
+                        return new DriverLink(new SecretText(base.value() + "/m/#drive/" + token), until);
+                    });
+                });
+    }
+
+    /** Empty for a link that is unknown or has ended. */
+    public Optional<AddedWaypoints> add(String token, List<ReportedPosition> positions) {
+        Matcher parts = TOKEN.matcher(token);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String party = parts.group(2);
+        long now = unitOfWork.now();
+        Sql opened = Sql.of(
+                "id = ? AND token_hash = ? AND link_until > ? AND ends_at > ? FOR UPDATE",
+                parts.group(1),
+                Secrets.sha256(token),
+                now,
+                now - Transport.LATE_POINTS_WITHIN.toMillis());
+        return access.brandOf(parts.group(1))
+                .filter(brand -> partnerships.states(List.of(party)).apply(party) != PartnershipState.ENDED)
+                .flatMap(brand -> unitOfWork.inDatabaseOf(
+                        brand,
+                        session -> new TransportRows(session)
+                                .where(opened).stream()
+                                        .findFirst()
+                                        .map(transport -> writer.write(
+                                                session,
+                                                transport,
+                                                positions,
+                                                Waypoint.WaypointSource.DRIVER,
+                                                party))));
+    }
+}

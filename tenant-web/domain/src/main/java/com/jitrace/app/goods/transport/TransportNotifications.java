@@ -1,0 +1,34 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import java.util.List;
+
+/** Notifies the receiver when the way of its goods stops being plausible. */
+@ApplicationScoped
+class TransportNotifications {
+    @Produces
+    Subscriber notifier(Notifying notifying, Databases databases, Organisations organisations) {
+        return new Notifier("transport-notifications", notifying)
+                .on(
+                        TransportJudged.TYPE,
+                        TransportJudged.class,
+                        (brand, judged) -> databases
+                                .read(brand, session -> new TransportRows(session).find(judged.transport()))
+                                .flatMap(transport -> new Addressees.InOrganisations(
+                                                List.of(organisations
+                                                        .partyById(transport.receiver())
+                                                        .orElseThrow()
+                                                        .organisation()),
+                                                ListingDespatches.TRADERS)
+                                        .get("transport.implausible", transport.title(), Transport.page(transport.id()))
+                                        .onlyIf(judged.first())));
+    }
+}

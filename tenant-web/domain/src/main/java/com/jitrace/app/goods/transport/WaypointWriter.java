@@ -1,0 +1,141 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.geo.ImplausibleTravel.Fix;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Sentence;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Stores at most one position for each minute, and notes jumps. A jump is stored too, because either of its ends may be the wrong one. */
+@ApplicationScoped
+class WaypointWriter {
+    static final int WAYPOINTS_MAX = 50_000;
+
+    private final Events events;
+    private final Clock clock;
+
+    @Inject
+    WaypointWriter(Events events, Clock clock) {
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /** @param transport locked by the caller */
+    AddedWaypoints write(
+            Session session,
+            Transport transport,
+            List<ReportedPosition> reported,
+            Waypoint.WaypointSource source,
+            String party) {
+        long now = clock.millis();
+        SortedMap<Integer, Sentence> refused = new TreeMap<>();
+        IntStream.range(0, reported.size())
+                .forEach(index -> reported.get(index).fault(transport, now).ifPresent(why -> refused.put(index, why)));
+        List<Integer> byTime = IntStream.range(0, reported.size())
+                .filter(index -> !refused.containsKey(index))
+                .boxed()
+                .sorted(Comparator.comparingLong(index -> reported.get(index).at()))
+                .toList();
+        NavigableMap<Long, Fix> way = byTime.isEmpty()
+                ? new TreeMap<>()
+                : known(
+                        session,
+                        transport,
+                        reported.get(byTime.getFirst()).at(),
+                        reported.get(byTime.getLast()).at());
+        List<Waypoint> added = new ArrayList<>();
+        for (int index : byTime) {
+            Fix fix = reported.get(index).fix();
+            int number = transport.points() + added.size() + 1;
+            if (number > WAYPOINTS_MAX) {
+                refused.put(index, Sentence.of("waypoint.too-many", WAYPOINTS_MAX));
+            } else if (way.putIfAbsent(minute(fix), fix) == null) {
+                added.add(new Waypoint(
+                        number,
+                        fix.at(),
+                        now,
+                        Waypoint.millionths(fix.point().latitude()),
+                        Waypoint.millionths(fix.point().longitude()),
+                        fix.accuracy(),
+                        source,
+                        party,
+                        jumpKm(way, fix, transport)));
+            }
+        }
+        if (!added.isEmpty()) {
+            store(session, transport, added, now);
+        }
+        return new AddedWaypoints(
+                transport.trackingNumber(),
+                added.size(),
+                reported.size() - added.size() - refused.size(),
+                refused,
+                now < transport.endsAt());
+    }
+
+    /** By their minute, the stored points that can be neighbours of those in a period. Points that come in order need no query. */
+    private static NavigableMap<Long, Fix> known(Session session, Transport transport, long from, long until) {
+        Stream<Fix> near = from >= transport.lastAt()
+                ? transport.last().stream()
+                : new WaypointRows(session, transport.id())
+                        .around(from, until).stream().map(Waypoint::fix);
+        return new TreeMap<>(near.collect(Collectors.toMap(WaypointWriter::minute, fix -> fix)));
+    }
+
+    private static long minute(Fix fix) {
+        return Duration.ofMillis(fix.at()).toMinutes();
+    }
+
+    private static int jumpKm(NavigableMap<Long, Fix> way, Fix fix, Transport transport) {
+        return Stream.concat(
+                        Stream.ofNullable(way.lowerEntry(minute(fix))), Stream.ofNullable(way.higherEntry(minute(fix))))
+                .mapToInt(neighbour -> ImplausibleTravel.jumpKm(neighbour.getValue(), fix, transport.speedKmhMax()))
+                .max()
+                .orElse(0);
+    }
+
+    private void store(Session session, Transport transport, List<Waypoint> added, long now) {
+        new WaypointRows(session, transport.id()).insert(added);
+        Waypoint last = added.getLast();
+        int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
+        Sql position = last.takenAt() < transport.lastAt()
+                ? Sql.of("")
+                : Sql.of(
+                        ", last_at = ?, last_latitude = ?, last_longitude = ?, last_accuracy = ?",
+                        last.takenAt(),
+                        last.latitude(),
+                        last.longitude(),
+                        last.accuracy());
+        new TransportRows(session)
+                .set(
+                        transport.id(),
+                        "points = ?, jump_km = ?, seal_due = IF(seal_due = 0, ?, seal_due) ?",
+                        last.number(),
+                        jumpKm,
+                        AnchoringWaypoints.nextTime(now),
+                        position);
+        if (jumpKm > transport.jumpKm()) {
+            events.publish(
+                    session,
+                    new TransportJudged(
+                            transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
+        }
+        if (transport.receivedAt() > 0) {
+            events.publish(session, new TransportChanged(transport.id(), last.number()));
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.MeasuringMaterials;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.chain.entry.Stock;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the stock of material by lot, books it in and out, and sets units. */
+@Named
+@RequestScoped
+public class MaterialsPage {
+    private String product = "";
+    private String lot = "";
+    private String amount = "";
+    private String expires = "";
+    private MaterialUnit unit = MaterialUnit.GRAM;
+    private @Nullable List<StockedLot> rows;
+
+    public record StockedLot(String id, String material, String lot, String amount, String expires, boolean expired) {}
+
+    private final AssemblingItems assembling;
+    private final MeasuringMaterials measuring;
+    private final MovementOutcome outcome;
+    private final TraceNames names;
+    private final Shell shell;
+    private final Clock clock;
+
+    @Inject
+    MaterialsPage(
+            AssemblingItems assembling,
+            MeasuringMaterials measuring,
+            MovementOutcome outcome,
+            TraceNames names,
+            Shell shell,
+            Clock clock) {
+        this.assembling = assembling;
+        this.measuring = measuring;
+        this.outcome = outcome;
+        this.names = names;
+        this.shell = shell;
+        this.clock = clock;
+    }
+
+    /** Of each material, the lot that expires first comes first. */
+    public List<StockedLot> rows() {
+        if (rows == null) {
+            LocalDate today = LocalDate.ofInstant(clock.instant(), shell.zone());
+            rows = assembling.stock().stream()
+                    .filter(one -> !one.label().isEmpty())
+                    .map(one -> new StockedLot(
+                            one.lot(),
+                            names.product(one.productId()),
+                            one.label(),
+                            one.unit().written(one.quantity()),
+                            LotDays.text(one.days().expires()),
+                            one.days().isExpiredOn(today)))
+                    .sorted(Comparator.comparing(StockedLot::material).thenComparing(StockedLot::expires))
+                    .toList();
+        }
+        return rows;
+    }
+
+    public List<MeasuringMaterials.MeasuredMaterial> materials() {
+        return measuring.all();
+    }
+
+    public List<MaterialUnit> units() {
+        return List.of(MaterialUnit.values());
+    }
+
+    public @Nullable String bookIn() {
+        return book(Stock.Flow.IN);
+    }
+
+    /** The chain would refuse too much only after the page has said that it is being recorded. */
+    public @Nullable String bookOut() {
+        boolean enough = assembling.stock().stream()
+                .anyMatch(one -> one.productId().equals(product)
+                        && one.label().equalsIgnoreCase(Lots.tidy(lot))
+                        && one.unit().read(amount).orElse(0L) <= one.quantity());
+        return enough ? book(Stock.Flow.OUT) : shell.refuseAt("amount", shell.say("assembly.stock"));
+    }
+
+    private @Nullable String book(Stock.Flow way) {
+        return outcome.tell(
+                "materials",
+                "stock",
+                assembling.count(
+                        product,
+                        lot,
+                        new AssemblyRecorder.Flow(way, 0, Optional.empty(), amount.isEmpty() ? "0" : amount, expires),
+                        Optional.empty()));
+    }
+
+    public @Nullable String saveUnit() {
+        List<FieldFault> faults = measuring.setUnit(product, unit);
+        return faults.isEmpty()
+                ? shell.go("materials", "material.unit-saved")
+                : shell.refuseAt(faults.getFirst().field(), faults.getFirst().in(shell.text()));
+    }
+
+    public String getProduct() {
+        return product;
+    }
+
+    public void setProduct(@Nullable String product) {
+        this.product = product == null ? "" : product.strip();
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot.strip();
+    }
+
+    public String getAmount() {
+        return amount;
+    }
+
+    public void setAmount(@Nullable String amount) {
+        this.amount = amount == null ? "" : amount.strip();
+    }
+
+    public String getExpires() {
+        return expires;
+    }
+
+    public void setExpires(@Nullable String expires) {
+        this.expires = expires == null ? "" : expires.strip();
+    }
+
+    public MaterialUnit getUnit() {
+        return unit;
+    }
+
+    public void setUnit(@Nullable MaterialUnit unit) {
+        this.unit = unit == null ? MaterialUnit.PIECE : unit;
+    }
+}

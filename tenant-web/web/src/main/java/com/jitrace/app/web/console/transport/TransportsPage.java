@@ -1,0 +1,144 @@
+package com.jitrace.app.web.console.transport;
+
+import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.transport.ListingTransports;
+import com.jitrace.app.goods.transport.Transport;
+import com.jitrace.app.goods.transport.VisibleTransport;
+import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.flow.WayMap;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists transports, or shows one with its way. */
+@Named
+@RequestScoped
+public class TransportsPage {
+    private static final int POINTS_LISTED_MAX = 10;
+    private static final int RANGES_SHOWN_MAX = 10;
+
+    private @Nullable List<Transport> rows;
+    private @Nullable List<ListingTransports.TransportWay> chosen;
+    private @Nullable List<WayMap> maps;
+
+    private final ListingTransports listing;
+    private final TraceNames names;
+    private final Here here;
+    private final Shell shell;
+    private final Clock clock;
+
+    @Inject
+    TransportsPage(ListingTransports listing, TraceNames names, Here here, Shell shell, Clock clock) {
+        this.listing = listing;
+        this.names = names;
+        this.here = here;
+        this.shell = shell;
+        this.clock = clock;
+    }
+
+    public List<Transport> rows() {
+        if (rows == null) {
+            int offset = (int) Math.min(Integer.MAX_VALUE, (here.pageNumber() - 1L) * ListingTransports.ROWS_MAX);
+            rows = ItemNumbers.read(here.text("q"))
+                    .filter(ItemNumbers::isOne)
+                    .map(item -> listing.of(Pieces.of(item.ref(), item.first(), item.last())))
+                    .filter(found -> !found.isEmpty())
+                    .orElseGet(() -> listing.list(here.text("q"), false, offset).stream()
+                            .map(VisibleTransport::transport)
+                            .toList());
+        }
+        return rows;
+    }
+
+    public boolean hasMore() {
+        return rows().size() == ListingTransports.ROWS_MAX;
+    }
+
+    /** The one that the address names, or none. */
+    public List<ListingTransports.TransportWay> chosen() {
+        if (chosen == null) {
+            chosen = listing.readWay(here.text("transport")).stream().toList();
+        }
+        return chosen;
+    }
+
+    /** None before the first position. */
+    public List<WayMap> maps() {
+        if (maps == null) {
+            maps = chosen().stream()
+                    .filter(way -> !way.points().isEmpty())
+                    .map(way -> WayMap.of(way.points(), shell.text().language()))
+                    .toList();
+        }
+        return maps;
+    }
+
+    public boolean isOnTheWay() {
+        return chosen().stream().anyMatch(way -> way.seen().transport().endsAt() > clock.millis());
+    }
+
+    public boolean isChangeable() {
+        return isOnTheWay() && !chosen().getFirst().seen().asForwarder();
+    }
+
+    public String state(Transport transport) {
+        return shell.say("transport.state." + transport.state(clock.millis()));
+    }
+
+    public List<Waypoint> newest() {
+        return chosen().stream()
+                .flatMap(way -> way.points().reversed().stream())
+                .limit(POINTS_LISTED_MAX)
+                .toList();
+    }
+
+    public String last(Transport transport) {
+        return transport
+                .last()
+                .map(fix -> place(fix) + " · " + shell.minute(fix.at()))
+                .orElseGet(() -> shell.say("transport.no-position"));
+    }
+
+    public String place(ImplausibleTravel.Fix fix) {
+        Language language = shell.text().language();
+        return Cities.nearest(fix.point().latitude(), fix.point().longitude())
+                .map(city ->
+                        shell.say("transport.near", city.name(language), Regions.countryName(city.country(), language)))
+                .orElseGet(() -> degrees(fix));
+    }
+
+    public String degrees(ImplausibleTravel.Fix fix) {
+        return String.format(
+                        Locale.ROOT,
+                        "%.5f, %.5f",
+                        fix.point().latitude(),
+                        fix.point().longitude())
+                + (fix.accuracy() == 0 ? "" : " ± " + fix.accuracy() + " m");
+    }
+
+    public String goods(Pieces goods) {
+        return goods.stretches().stream()
+                .limit(RANGES_SHOWN_MAX)
+                .map(some -> names.productOf(some.ref()) + " "
+                        + shell.items(NamedGoods.items(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last())
+                                .toString()))
+                .collect(Collectors.joining("; ", "", goods.stretches().size() > RANGES_SHOWN_MAX ? " …" : ""));
+    }
+}

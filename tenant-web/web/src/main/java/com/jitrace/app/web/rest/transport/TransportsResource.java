@@ -1,0 +1,290 @@
+package com.jitrace.app.web.rest.transport;
+
+import com.jitrace.app.goods.transport.AddingWaypoints;
+import com.jitrace.app.goods.transport.ArrangingTransports;
+import com.jitrace.app.goods.transport.DriverLinks;
+import com.jitrace.app.goods.transport.Forwarding;
+import com.jitrace.app.goods.transport.ListingTransports;
+import com.jitrace.app.goods.transport.OpenShipment;
+import com.jitrace.app.goods.transport.Transport;
+import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** Transports, for their sender, receiver, brand and forwarder. */
+@Path("transports")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class TransportsResource {
+    private static final int SHIPMENT_ROWS_MAX = 200;
+    private static final String FORWARDER = "The party of a partner, which can then add waypoints";
+    private static final String FORWARDER_NAME = "For a forwarder that is no partner";
+
+    @Schema(
+            description =
+                    "Takes the open shipments that fit each of to, despatch and shipments; at least one is needed")
+    public record TransportRequest(
+            @Schema(description = "The receiver's party") Optional<String> to,
+            @Schema(description = "A despatch number") Optional<String> despatch,
+
+            @Schema(description = "Ids from GET /transports/shipments")
+            Optional<List<Long>> shipments,
+
+            @Schema(description = FORWARDER) Optional<String> forwarder,
+            @Schema(description = FORWARDER_NAME) Optional<String> forwarderName,
+            Optional<String> trackingNumber,
+            Optional<Boolean> byAir) {
+        private boolean takes(OpenShipment one) {
+            return to.map(one.receiver()::equals).orElse(true)
+                    && despatch.map(one.despatch()::equalsIgnoreCase).orElse(true)
+                    && shipments.map(ids -> ids.contains(one.id())).orElse(true);
+        }
+    }
+
+    @Schema(description = "A field that is left out stays; an empty one is removed")
+    public record ForwardingRequest(
+            @Schema(description = FORWARDER) Optional<String> forwarder,
+            @Schema(description = FORWARDER_NAME) Optional<String> forwarderName,
+            Optional<String> trackingNumber,
+            Optional<Boolean> byAir) {
+        /** Either of the first two fields replaces the forwarder. */
+        private Forwarding over(Transport present) {
+            boolean same = forwarder.isEmpty() && forwarderName.isEmpty();
+            return new Forwarding(
+                    same ? present.forwarder() : forwarder.orElse(""),
+                    same && present.forwarder().isEmpty() ? present.forwarderName() : forwarderName.orElse(""),
+                    trackingNumber.orElse(present.trackingNumber()),
+                    byAir.orElse(present.byAir()));
+        }
+    }
+
+    public record OpenShipmentAnswer(
+            long id, String sender, String receiver, String despatch, long shippedAt, int items) {}
+
+    public record WaypointsRequest(
+            @Schema(description = "Up to 1,000, in any order")
+            List<PositionRequest> points) {}
+
+    public record WaypointAnswer(
+            TransportAnswer.TransportPosition position,
+            long storedAt,
+            Waypoint.WaypointSource source,
+
+            @Schema(description = "The distance from a neighbour that the goods cannot have covered, or 0")
+            int jumpKm,
+
+            @Schema(description = "Whether the chain has its commitment")
+            boolean certified) {
+        static WaypointAnswer of(Waypoint point, boolean certified) {
+            return new WaypointAnswer(
+                    TransportAnswer.TransportPosition.of(point.fix()),
+                    point.storedAt(),
+                    point.source(),
+                    point.jumpKm(),
+                    certified);
+        }
+    }
+
+    public record DriverLinkAnswer(
+            @Schema(description = "It cannot be shown again")
+            SecretText url,
+
+            long expires) {}
+
+    public record TransportWarning(
+            String transport,
+            String title,
+            @Schema(description = "Like 7F3KQ/0-99") List<String> items,
+            String detail) {}
+
+    @Inject
+    private ListingTransports listing;
+
+    @Inject
+    private ArrangingTransports arranging;
+
+    @Inject
+    private AddingWaypoints adding;
+
+    @Inject
+    private DriverLinks links;
+
+    @Inject
+    private Clock clock;
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "listTransports", summary = "List transports, newest first")
+    @APIResponseSchema(value = TransportAnswer[].class, responseCode = "200")
+    public Response all(
+            @QueryParam("q") @DefaultValue("") @Parameter(description = "Part of a tracking number or a company's name")
+                    String text,
+            @QueryParam("open") @Parameter(description = "true for only those on their way") boolean open,
+            @BeanParam Slice slice) {
+        return slice.list(
+                ListingTransports.ROWS_MAX,
+                offset -> listing.list(text, open, offset),
+                one -> TransportAnswer.of(one, clock.millis()));
+    }
+
+    @GET
+    @Path("shipments")
+    @Operation(operationId = "listOpenShipments", summary = "List shipments that are in no transport")
+    @APIResponseSchema(value = OpenShipmentAnswer[].class, responseCode = "200")
+    public Response shipments(@BeanParam Slice slice) {
+        return slice.list(
+                SHIPMENT_ROWS_MAX,
+                offset -> arranging.openShipments().stream().skip(offset).toList(),
+                one -> new OpenShipmentAnswer(
+                        one.id(), one.sender(), one.receiver(), one.despatch(), one.shippedAt(), one.items()));
+    }
+
+    @GET
+    @Path("warnings")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "listTransportWarnings", summary = "List deliveries with an implausible way")
+    public List<TransportWarning> warnings(@BeanParam AnswerLanguage language) {
+        Texts texts = Texts.in(language.chosen());
+        return listing.incoming().stream()
+                .map(one -> new TransportWarning(
+                        one.transport().id(),
+                        one.transport().title(),
+                        one.goods().stretches().stream()
+                                .map(some -> some.ref() + "/" + some.span().first() + "-"
+                                        + some.span().last())
+                                .toList(),
+                        String.join(" ", one.transport().warnings(texts))))
+                .toList();
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(
+            operationId = "openTransport",
+            summary = "Put shipments into a transport",
+            description = "Each pair of sender and receiver gets one.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response open(TransportRequest request) {
+        if (request.to().isEmpty()
+                && request.despatch().isEmpty()
+                && request.shipments().isEmpty()) {
+            throw Requests.missing("to");
+        }
+        return ListAnswer.of(arranging.open(
+                request::takes,
+                new Forwarding(
+                        request.forwarder().orElse(""),
+                        request.forwarderName().orElse(""),
+                        request.trackingNumber().orElse(""),
+                        request.byAir().orElse(false))));
+    }
+
+    @GET
+    @Path("{id}")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "getTransport", summary = "Get a transport with its last position")
+    public TransportAnswer one(@PathParam("id") String id) {
+        return TransportAnswer.of(listing.find(id).orElseThrow(Requests::notFound), clock.millis());
+    }
+
+    @POST
+    @Path("{id}")
+    @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response change(@PathParam("id") String id, ForwardingRequest request) {
+        return ListAnswer.of(listing.find(id)
+                .flatMap(found -> arranging.change(id, request.over(found.transport())))
+                .orElseThrow(Requests::notFound));
+    }
+
+    @POST
+    @Path("{id}/endings")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "endTransport", summary = "End a transport without a receipt")
+    public void end(@PathParam("id") String id) {
+        if (!arranging.end(id)) {
+            throw Requests.notFound();
+        }
+    }
+
+    @POST
+    @Path("{id}/links")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(
+            operationId = "createDriverLink",
+            summary = "Make the driver's link",
+            description = "It replaces the earlier one.")
+    public DriverLinkAnswer link(@PathParam("id") String id) {
+        return links.create(id)
+                .map(link -> new DriverLinkAnswer(link.url(), link.expires()))
+                .orElseThrow(Requests::notFound);
+    }
+
+    @GET
+    @Path("{id}/waypoints")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "listWaypoints", summary = "List waypoints as they arrived")
+    @APIResponseSchema(value = WaypointAnswer[].class, responseCode = "200")
+    public Response waypoints(@PathParam("id") String id, @BeanParam Slice slice) {
+        return slice.list(
+                ListingTransports.WAYPOINT_ROWS_MAX,
+                offset -> listing.places(id, offset).orElseThrow(Requests::notFound),
+                one -> WaypointAnswer.of(one.getKey(), one.getValue()));
+    }
+
+    @POST
+    @Path("{id}/waypoints")
+    @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(
+            operationId = "addWaypoints",
+            summary = "Add positions",
+            description = "Good points are stored even if others are refused.")
+    @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
+    public Response add(
+            @PathParam("id") String id,
+            WaypointsRequest request,
+            @BeanParam AnswerLanguage language,
+            @Context HttpHeaders headers) {
+        Waypoint.WaypointSource source = "app".equals(headers.getHeaderString("X-JiTrace"))
+                ? Waypoint.WaypointSource.APP
+                : Waypoint.WaypointSource.REST;
+        return WaypointsAdded.of(
+                adding.add(id, PositionRequest.read(request.points(), clock.millis()), source)
+                        .orElseThrow(Requests::notFound),
+                language);
+    }
+}
