@@ -22,7 +22,11 @@
       <ul>
         @for(var part : inside)
           <li><strong>${part.name()}</strong><br /><span
-              class="soft">${part.words()}</span>@if(!part.warning().isEmpty())<br /><strong>${part.warning()}</strong>@endif</li>
+              class="soft">${part.words()}</span>@if(!part.warning().isEmpty())<br /><strong>${part.warning()}</strong>@endif
+@for(var passport : page.passportsOf(part))
+<p><a href="${passport}" data-testid="to-part-passport">${text.say("packs.passport")}</a></p>
+@endfor
+</li>
         @endfor
       </ul>
     </section>

@@ -23,6 +23,7 @@ export function createAnswerPanel(wording, playSound) {
     draw(result.decision, wording.sign(result), wording.heading(result), wording.sentences(result));
     panel.querySelector('.code').textContent = wording.title(scan, result);
     if (!wording.awaitsSample(result)) count(result.decision, 1);
+    showRecord(result.onRecord);
     playSound(result.decision);
   }
 
@@ -30,7 +31,23 @@ export function createAnswerPanel(wording, playSound) {
   function warn(sentence) {
     panel.dataset.decision = '';
     draw('QUARANTINE', '!', sentence, []);
+    showRecord(null);
   }
 
   return { show, warn, count };
+}
+
+/** What the clerk compares with the part. There is none for a unit, or without a network. */
+function showRecord(record) {
+  const section = document.getElementById('on-record');
+  section.hidden = !record;
+  if (!record) return;
+  const picture = section.querySelector('img');
+  picture.hidden = !record.picture;
+  if (record.picture) picture.src = record.picture;
+  for (const fact of section.querySelectorAll('[data-fact]')) {
+    const text = [record[fact.dataset.fact]].flat().join(' · ');
+    fact.querySelector('dd').textContent = text;
+    fact.hidden = !text;
+  }
 }

@@ -17,7 +17,6 @@ public record DemoPartsWalk(SharedSite site) {
 
         Client brand = Client.of(site.url(), "brand-admin");
         List<String> stock = codes("IN_STOCK");
-        // the first bottle stays in stock for the tour
         String bottleAndCork = "[\"" + stock.get(1) + "\",\"" + stock.get(stock.size() - 1) + "\"]";
         brand.postFinal(
                 "/api/v1/assemblies",

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 
 /** A newcomer opens /demo and reaches a story and two roles, each with one click. */
 record DemoTourWalk(SharedSite site) {
@@ -29,14 +28,10 @@ record DemoTourWalk(SharedSite site) {
                     .containsText("31 items of Bodegas del Puerto were checked in Poland");
 
             page.navigate(site.url() + "/demo");
-            String part = page.getByTestId("story-part").locator("code").innerText();
             page.getByTestId("story-part").locator("button").click();
-            page.waitForURL("**/console/receive.xhtml");
-            assertThat(page.getByTestId("who"))
-                    .containsText("clerk", new LocatorAssertions.ContainsTextOptions().setIgnoreCase(true));
-            page.getByTestId("scan").fill(part);
-            page.getByTestId("scan").press("Enter");
-            assertThat(page.getByTestId("answer")).containsText("copy");
+            page.waitForURL("**/console/quality.xhtml");
+            assertThat(page.locator("main")).containsText("Example Batteries");
+            assertThat(page.locator("main")).not().containsText("Example Cells");
         }
     }
 }

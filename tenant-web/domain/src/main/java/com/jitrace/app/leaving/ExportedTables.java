@@ -17,6 +17,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.supply.link.SupplyRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -52,6 +53,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     BrandPhrases.EXPORTED_TABLES,
                     HiddenCodeRanges.EXPORTED_TABLES,
                     Alerts.EXPORTED_TABLES,
+                    SupplyRows.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
                     AdoptedSerials.EXPORTED_TABLES,
                     HandlingOpenEvents.EXPORTED_TABLES,

@@ -48,6 +48,7 @@ public final class Texts {
             "passports",
             "people",
             "quality",
+            "supply",
             "reader",
             "rights",
             "restore",

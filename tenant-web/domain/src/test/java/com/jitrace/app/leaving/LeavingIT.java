@@ -114,7 +114,7 @@ class LeavingIT {
         String secrets = "organisation_key|party_key|serial_key|code_link|webhook.*|idempotency|owner_.*";
         String asFiles = "picture|media_part|serial_block";
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
-                + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|media_space";
+                + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|supply_link|media_space";
         String passing =
                 ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|route_file|sent_proposal";
         assertThat(tables)

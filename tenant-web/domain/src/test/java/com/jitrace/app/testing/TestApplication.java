@@ -252,9 +252,13 @@ public final class TestApplication {
 
     /** Works until all EPCIS tasks are idle or wait for the chain; true if anything was done. */
     public boolean advanceEpcis() {
+        return advance(WorkKind.EPCIS);
+    }
+
+    private boolean advance(WorkKind kind) {
         WorkRunner runner = the(WorkRunner.class);
-        runner.wakeParked(WorkKind.EPCIS);
-        return Stream.generate(() -> runner.runNext(WorkKind.EPCIS))
+        runner.wakeParked(kind);
+        return Stream.generate(() -> runner.runNext(kind))
                 .takeWhile(Optional::isPresent)
                 .toList()
                 .contains(Optional.of(NextTurn.AT_ONCE));
@@ -262,7 +266,8 @@ public final class TestApplication {
 
     private boolean work() {
         boolean captured = advanceEpcis();
-        return takeTurn(WorkKind.JOBS) || captured;
+        boolean supplied = advance(WorkKind.SUPPLIES);
+        return takeTurn(WorkKind.JOBS) || captured || supplied;
     }
 
     /** Provides the administrators' logins, which exist before the beans. */

@@ -8,6 +8,8 @@ public enum AlertKind {
     CHECKS_AFTER_SALE(false),
     /** The taps of an item's NFC tag suggest a copy. */
     TAG(false),
+    /** A receiving gate saw the code of a part that is in stock or built in. */
+    PART_TWICE(true),
     /** Items of a partner's lot, or of its lots together, are checked outside its territory. */
     DIVERSION(false),
     /** Most of the items that a partner recorded as sold are checked in other countries. */
@@ -62,7 +64,7 @@ public enum AlertKind {
     /** The items that are probably at stake, as an SQL expression over the alert {@code a}. */
     String likelyHarm() {
         return switch (this) {
-            case COPY, CHECKS_AFTER_SALE, TAG, CONSUMER_REPORT -> "a.times * " + ITEMS_PER_CHECK;
+            case COPY, CHECKS_AFTER_SALE, TAG, PART_TWICE, CONSUMER_REPORT -> "a.times * " + ITEMS_PER_CHECK;
             case DIVERSION,
                     SALES_ABROAD,
                     MISSING_GOODS_CHECKED,

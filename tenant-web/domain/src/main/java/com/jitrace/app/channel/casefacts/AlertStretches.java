@@ -24,8 +24,13 @@ final class AlertStretches {
                 "SELECT ref, item_index AS first_index, item_index AS last_index, places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
                 alert.id());
         return switch (finding.kind()) {
-            case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, FAR_CHECK_REGISTRATION, UNRELEASED_REGISTRATION ->
-                item;
+            case TAG,
+                    PART_TWICE,
+                    COPY,
+                    CHECKS_AFTER_SALE,
+                    FAR_REGISTRATION,
+                    FAR_CHECK_REGISTRATION,
+                    UNRELEASED_REGISTRATION -> item;
             case DIVERSION -> sighted(Concern.OUTSIDE, finding.isOfPartner() ? ofPartner(alert) : ofLot(finding));
             case SALES_ABROAD -> sighted(Concern.SOLD, ofPartner(alert).andIf(true, "abroad"));
             case LOST_GOODS_CHECKED ->

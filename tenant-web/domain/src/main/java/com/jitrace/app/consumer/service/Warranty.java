@@ -36,7 +36,9 @@ public record Warranty(LocalDate from, LocalDate until, String terms, boolean by
                         .list(session, row -> new Offer(row.getInt(1), row.getString(2), row.getLong(3)))
                         .stream()
                         .reduce((earlier, later) -> later.setAt() <= soldAt ? later : earlier));
+        // the sale to a manufacturer starts none
         return verdict.sale()
+                .filter(sale -> !item.checked().stage().equals(ItemState.CONSUMED))
                 .map(sale -> LocalDate.parse(sale.day()))
                 .flatMap(day -> offer.filter(one -> one.months() > 0)
                         .map(one -> new Warranty(

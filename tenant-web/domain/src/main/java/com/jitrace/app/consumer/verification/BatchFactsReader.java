@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.supplied.SupplyLinks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -28,6 +29,7 @@ class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(Stream.of(
                     List.of("product", "rm_product", "rm_batch", "delivery_report", "site"),
                     GoodsMarks.TABLES,
+                    SupplyLinks.TABLES,
                     Alerts.TABLES)
             .flatMap(List::stream)
             .toArray(String[]::new));

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoods;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.supplied.SupplyLinks;
 import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -16,13 +17,15 @@ import org.hibernate.Session;
  *
  * @param homeCountries those of the brand's own sites, with blanks between them
  */
-record BatchFlags(boolean anyMissing, boolean anyMarked, boolean anyDoubted, String homeCountries) {
+record BatchFlags(
+        boolean anyMissing, boolean anyMarked, boolean anyDoubted, boolean anySupplied, String homeCountries) {
     static BatchFlags read(Session session, String ref, String productId) {
         return Sql.of(
-                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, (?) AS home_countries",
+                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied, (?) AS home_countries",
                         MissingGoods.anyOf(ref),
                         GoodsMarks.anyOf(ref, productId),
                         Alerts.doubtedItems(ref),
+                        SupplyLinks.anyOf(ref),
                         SiteRows.ownCountries())
                 .list(session, BatchFlags.class)
                 .getFirst();
@@ -44,6 +47,12 @@ record BatchFlags(boolean anyMissing, boolean anyMarked, boolean anyDoubted, Str
                                         item.index())
                                 .number(session)
                         > 0;
+    }
+
+    boolean isSupplied(Session session, IssuedItem item, ItemState state) {
+        return anySupplied
+                && state.status().equals(ItemState.SOLD)
+                && new SupplyLinks(session).isSupplied(item.ref(), item.index());
     }
 
     List<String> homes() {

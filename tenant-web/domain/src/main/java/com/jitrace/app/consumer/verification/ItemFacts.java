@@ -26,6 +26,7 @@ import java.util.Set;
  * @param history how often and from where the code was checked
  * @param doubted whether a medium or strong alert about the code is open
  * @param builtInto the name of the product around a part, or ""
+ * @param supplied whether its sale was to a manufacturer; it then travels like a built-in part
  */
 record ItemFacts(
         ItemState state,
@@ -41,6 +42,7 @@ record ItemFacts(
         History history,
         boolean doubted,
         String builtInto,
+        boolean supplied,
         ItemLabel label,
         Verdict.Record record) {
     String status() {
@@ -81,7 +83,7 @@ record ItemFacts(
 
     /** The log index of the entry by which the item became sold; 0 when it is not sold. */
     long saleLeaf() {
-        return !status().equals(ItemState.SOLD)
+        return supplied || !status().equals(ItemState.SOLD)
                 ? 0
                 : journey.stream()
                         .map(Verdict.Step::event)
@@ -93,7 +95,14 @@ record ItemFacts(
 
     CheckedItem checked(IssuedItem item) {
         return new CheckedItem(
-                item.brand(), item.ref(), item.index(), item.productId(), lot, status(), saleLeaf(), way);
+                item.brand(),
+                item.ref(),
+                item.index(),
+                item.productId(),
+                lot,
+                supplied ? ItemState.CONSUMED : status(),
+                saleLeaf(),
+                way);
     }
 
     Verdict.Standing standing() {

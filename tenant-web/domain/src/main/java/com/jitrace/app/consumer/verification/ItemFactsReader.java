@@ -94,6 +94,7 @@ class ItemFactsReader {
                 new Histories(session).of(item.ref(), item.index(), now),
                 flags.isDoubted(session, item),
                 whole.name(),
+                flags.isSupplied(session, item, state),
                 new ItemLabel(
                         lot.days(),
                         asReleased(session, product, journey),

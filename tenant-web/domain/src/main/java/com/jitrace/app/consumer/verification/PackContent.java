@@ -13,17 +13,28 @@ import java.util.Optional;
  * @param withPanels the packs whose facelet panels may be shown
  * @param stepLabels of business steps, by the commitment to their values
  * @param passport the path of its passport's page
+ * @param partPassports those of its shown parts, by their name
  */
 public record PackContent(
         List<PackDescription> withPanels,
         List<ShownSection> sections,
         Map<String, String> stepLabels,
         Optional<String> passport,
-        Optional<LabelAddress> electronicLabel) {
+        Optional<LabelAddress> electronicLabel,
+        Map<String, List<String>> partPassports) {
+    public PackContent(
+            List<PackDescription> withPanels,
+            List<ShownSection> sections,
+            Map<String, String> stepLabels,
+            Optional<String> passport,
+            Optional<LabelAddress> electronicLabel) {
+        this(withPanels, sections, stepLabels, passport, electronicLabel, Map.of());
+    }
+
     public static final PackContent NONE =
             new PackContent(List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
 
-    public PackContent withPassport(Optional<String> path) {
-        return new PackContent(withPanels, sections, stepLabels, path, electronicLabel);
+    public PackContent withPassports(Optional<String> path, Map<String, List<String>> ofParts) {
+        return new PackContent(withPanels, sections, stepLabels, path, electronicLabel, ofParts);
     }
 }

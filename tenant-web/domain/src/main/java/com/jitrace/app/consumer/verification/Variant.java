@@ -19,6 +19,7 @@ record Variant(String key, String colour) {
     static final Variant OTHER_REGION = new Variant("MISMATCH.other-region", "blue");
     static final Variant OTHER_MARKET = new Variant("MISMATCH", "blue");
     static final Variant BUILT_IN = new Variant("MISMATCH.built-in", "blue");
+    static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
     static final Variant TESTER = new Variant("REPEATED.tester", "blue");
     static final Variant EXPIRED = new Variant("MISMATCH.expired", "amber");
     static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
@@ -101,7 +102,8 @@ record Variant(String key, String colour) {
 
     /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static Variant sold(Verdict verdict) {
-        boolean justSold = verdict.owner().isEmpty()
+        boolean justSold = !verdict.isSupplied()
+                && verdict.owner().isEmpty()
                 && !verdict.label().isExpired()
                 && verdict.sale()
                         .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
@@ -117,7 +119,9 @@ record Variant(String key, String colour) {
         String key = verdict.sale()
                 .map(sale -> Regions.isCalled(sale.region(), sale.city()) ? "SOLD.nocity" : "SOLD")
                 .orElse("SOLD.owned");
-        return new Variant(key, verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
+        return new Variant(
+                verdict.isSupplied() ? SUPPLIED.key() : key,
+                verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
     }
 
     private static Variant open(Verdict verdict) {

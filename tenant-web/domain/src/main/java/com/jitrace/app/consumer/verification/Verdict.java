@@ -321,4 +321,9 @@ public record Verdict(
         String hex = Hash.over(answered.getBytes(StandardCharsets.UTF_8)).hex().toUpperCase(Locale.ROOT);
         return hex.substring(0, 5) + "-" + hex.substring(5, 10);
     }
+
+    /** Whether its sale was to a manufacturer, and no buyer has registered it since. */
+    public boolean isSupplied() {
+        return isSaid(VerdictRules.SUPPLIED) && owner().isEmpty();
+    }
 }

@@ -34,6 +34,7 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String EXPIRED = "status.expired";
     static final String CONSUMED = "status.consumed";
     static final String SOLD = "status.sold";
+    static final String SUPPLIED = "status.supplied";
 
     /** The place is outside the item's way, but goods get there in ordinary ways too. */
     static final String OTHER_REGION = "place.other-region";
@@ -137,7 +138,7 @@ record VerdictRules(State state, List<Reason> reasons) {
                                 "status.stale",
                                 String.valueOf(facts.record().ageMinutes()))
                         : released(facts);
-            case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, SOLD, "");
+            case ItemState.SOLD -> new Reason(Question.STATUS, Answer.DIFFERS, facts.supplied() ? SUPPLIED : SOLD, "");
             case ItemState.CANCELLED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.cancelled", "");
             case ItemState.CONSUMED -> new Reason(Question.STATUS, Answer.DIFFERS, CONSUMED, facts.builtInto());
             case ItemState.DESTROYED -> new Reason(Question.STATUS, Answer.DIFFERS, "status.destroyed", "");
@@ -163,7 +164,9 @@ record VerdictRules(State state, List<Reason> reasons) {
         if (facts.owner().isPresent()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.owned", "");
         }
-        if (facts.status().equals(ItemState.CONSUMED) || facts.way().mark() != GoodsMark.NONE) {
+        if (facts.status().equals(ItemState.CONSUMED)
+                || facts.supplied()
+                || facts.way().mark() != GoodsMark.NONE) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.anywhere", "");
         }
         if (region.isEmpty()) {

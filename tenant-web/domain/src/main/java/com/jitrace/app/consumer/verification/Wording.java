@@ -34,7 +34,7 @@ public record Wording(Verdict verdict, Texts text) {
     /** Whether nothing speaks against the item, although the answer is not green. */
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
-                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN)
+                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN, Variant.SUPPLIED)
                         .contains(variant());
     }
 
@@ -149,7 +149,8 @@ public record Wording(Verdict verdict, Texts text) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values(variant));
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
             return recorded() + " " + text.say("verdict." + variant.key() + ".text", values(variant));
-        } else if (variant.colour().equals("blue") && !variant.equals(Variant.JUST_SOLD)) {
+        } else if (variant.colour().equals("blue")
+                && !List.of(Variant.JUST_SOLD, Variant.SUPPLIED).contains(variant)) {
             return text.say(
                     variant.equals(Variant.TESTER)
                             ? "verdict.SOLD.public.text"
@@ -171,6 +172,7 @@ public record Wording(Verdict verdict, Texts text) {
             facts.add(text.say("sale.unrecorded"));
         }
         if (verdict.state() == State.SOLD
+                && !verdict.isSaid(VerdictRules.SUPPLIED)
                 && verdict.standing().checks() > 0
                 && !variant().equals(Variant.OFTEN_SINCE_SALE)) {
             facts.add(text.say("sale.checks", verdict.standing().checksSinceSale()));
@@ -285,7 +287,9 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** The answer as it is marked. A buyer expects a sale, or a part inside its product, so those get no cross. */
     public Verdict.Answer answer(Verdict.Reason reason) {
-        return List.of(VerdictRules.SOLD, VerdictRules.CONSUMED).contains(reason.detail()) && colour().equals("blue")
+        return List.of(VerdictRules.SOLD, VerdictRules.SUPPLIED, VerdictRules.CONSUMED)
+                                .contains(reason.detail())
+                        && colour().equals("blue")
                 ? Verdict.Answer.FITS
                 : reason.answer();
     }

@@ -2,25 +2,18 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.Adoption;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
-import com.jitrace.app.goods.serial.store.IndexEntry;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Adopts lists of serials in one transaction: all of them or none. The outcome's ids are the new batches. */
 @ApplicationScoped
@@ -84,11 +77,12 @@ public class AdoptingSerials {
             List<Long> issues = writer.alone(
                     brand,
                     session -> drafts.entrySet().stream()
-                            .map(one -> write(
+                            .map(one -> writer.write(
                                     session,
                                     secret,
                                     one.getKey(),
-                                    one.getValue().requireAllowed(session)))
+                                    one.getValue().right,
+                                    one.getValue().requireAllowed(session).rows))
                             .toList());
             return new ListOutcome.Stored(
                     drafts.keySet().stream().map(Adoption::ref).toList(),
@@ -98,33 +92,5 @@ public class AdoptingSerials {
         } catch (NotAdopted e) {
             return e.outcome();
         }
-    }
-
-    private long write(Session session, SerialSecret secret, Adoption adoption, SerialList list) {
-        OrganisationId brand = list.right.brand();
-        AdoptionRows rows = new AdoptionRows(session);
-        rows.add(adoption);
-        writer.reserve(session, list.right, adoption.ref(), adoption.count(), "");
-        rows.addBlocks(secret, adoption, 0, list.rows);
-        Function<String, byte[]> hasher = secret.hasher();
-        writer.index(
-                session,
-                brand,
-                adoption,
-                IntStream.range(0, adoption.count())
-                        .mapToObj(item ->
-                                IndexEntry.of(hasher.apply(list.rows.get(item).text()), item))
-                        .toList());
-        List<Hash> roots = new ArrayList<>();
-        for (int from = 0; from < adoption.count(); from += SerialSecret.BLOCK_SERIALS) {
-            roots.add(
-                    new SerialLeaves(secret, adoption, roots.size(), list.rows.subList(from, adoption.count())).root());
-        }
-        return writer.send(
-                session,
-                list.right.issuer(),
-                adoption,
-                roots,
-                writer.codes(session, brand, adoption.ref()).tree());
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.IssuingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.AdoptionRows;
 import com.jitrace.app.goods.serial.store.IndexEntry;
 import com.jitrace.app.goods.serial.store.IndexRows;
@@ -23,9 +24,11 @@ import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** The writes of an adoption, whether one transaction has them all or a job has many. Refusals are thrown as {@link NotAdopted}. */
@@ -140,5 +143,38 @@ class AdoptionWriter {
     void giveUp(Session session, CanonicalJson jobParameters) {
         issuing.givenUp(session, jobParameters);
         new AdoptionRows(session).giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
+    }
+
+    /** All writes of a list that fits into one transaction; returns the submission of its batch. */
+    long write(
+            Session session,
+            SerialSecret secret,
+            Adoption adoption,
+            AdoptionRights.Right right,
+            List<SerialRow> serials) {
+        OrganisationId brand = right.brand();
+        AdoptionRows rows = new AdoptionRows(session);
+        rows.add(adoption);
+        reserve(session, right, adoption.ref(), adoption.count(), "");
+        rows.addBlocks(secret, adoption, 0, serials);
+        Function<String, byte[]> hasher = secret.hasher();
+        index(
+                session,
+                brand,
+                adoption,
+                IntStream.range(0, adoption.count())
+                        .mapToObj(item ->
+                                IndexEntry.of(hasher.apply(serials.get(item).text()), item))
+                        .toList());
+        List<Hash> roots = new ArrayList<>();
+        for (int from = 0; from < adoption.count(); from += SerialSecret.BLOCK_SERIALS) {
+            roots.add(new SerialLeaves(secret, adoption, roots.size(), serials.subList(from, adoption.count())).root());
+        }
+        return send(
+                session,
+                right.issuer(),
+                adoption,
+                roots,
+                codes(session, brand, adoption.ref()).tree());
     }
 }

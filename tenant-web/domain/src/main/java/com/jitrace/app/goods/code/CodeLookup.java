@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the item of a code and opens its commitment. Only batches on the chain are considered. */
 @ApplicationScoped
@@ -62,25 +63,38 @@ public class CodeLookup {
      * The codes that an organisation's scanned or typed texts stand for: an issued code, else that of an adopted serial which it may know, else any
      * well-formed code. Other texts are left out. Call it outside transactions. In answers, name the item by its {@link #label}: the code behind a
      * guessable serial opens a record that the serial does not.
+     *
+     * <p>The label of a supplied item names its stand-in; for its maker only while that is on its way back.
      */
     public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
         Map<String, LabelText> labels = new HashMap<>();
         texts.forEach(text -> labels.computeIfAbsent(text, LabelText::of));
         Map<String, Code> codes = new HashMap<>();
         labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
-        Set<Code> issued = locate(codes.values()).keySet();
+        Map<Code, IssuedItem> issued = locate(codes.values());
+        Map<String, Boolean> supplied = new HashMap<>();
         Map<String, PrintedSerial> printed = new HashMap<>();
         labels.forEach((text, label) -> {
-            if (!issued.contains(codes.get(text)) && label.sscc().isEmpty()) {
+            IssuedItem item = issued.get(codes.get(text));
+            if (item != null
+                    && supplied.computeIfAbsent(item.ref(), ref -> serials.mayFindStandIns(self, item.brand(), ref))) {
+                printed.put(
+                        text, new PrintedSerial(item.gtin().value(), item.code().value()));
+            } else if (item == null && label.sscc().isEmpty()) {
                 LabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
             }
         });
         Map<PrintedSerial, SerialIndex.AdoptedItem> found = serials.find(self, Set.copyOf(printed.values()));
         Map<String, Optional<KnownBatches.Batch>> byRef = new HashMap<>();
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
+                .filter(item -> !isOwn(self, issued.get(codes.get(text))) || serials.isComingTo(self, item))
                 .flatMap(item -> RevealingCodes.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
                 .ifPresent(code -> codes.put(text, code)));
         return codes;
+    }
+
+    private static boolean isOwn(OrganisationId self, @Nullable IssuedItem item) {
+        return item != null && item.brand().equals(self);
     }
 
     public Optional<Code> read(OrganisationId self, String text) {

@@ -49,6 +49,8 @@ public class RevealingCodes {
         TAP_CHECK,
         /** The parts that a gate expects, for a device without a network. */
         GATE_SNAPSHOT,
+        /** Items that were sold to a manufacturer, whose gate must know their labels. */
+        SUPPLIED_ITEMS,
         /** Hashes for the tills' list; no code is shown. */
         RECALL_FILTER,
         /** An item that a stored row names: of a case, dispute, passport, quarantine or owner's link. */
@@ -62,7 +64,7 @@ public class RevealingCodes {
 
         private boolean isLogged() {
             return switch (this) {
-                case APPROVED_FILE, TAG_FILE, GATE_SNAPSHOT, EVENTS, DRAWN_LIST -> true;
+                case APPROVED_FILE, TAG_FILE, GATE_SNAPSHOT, SUPPLIED_ITEMS, EVENTS, DRAWN_LIST -> true;
                 case TAP_CHECK, RECALL_FILTER, SINGLE_ITEM, UNIT_CONTENTS -> false;
             };
         }
@@ -228,7 +230,7 @@ public class RevealingCodes {
                         && isAuthorised(session, party, HANDLING_ACTS, batch);
             case DRAWN_LIST -> isAuthorised(session, party, Set.of("commission"), batch);
             case UNIT_CONTENTS -> true;
-            case APPROVED_FILE, TAG_FILE, TAP_CHECK, GATE_SNAPSHOT, RECALL_FILTER, SINGLE_ITEM -> false;
+            case APPROVED_FILE, TAG_FILE, TAP_CHECK, GATE_SNAPSHOT, SUPPLIED_ITEMS, RECALL_FILTER, SINGLE_ITEM -> false;
         };
     }
 

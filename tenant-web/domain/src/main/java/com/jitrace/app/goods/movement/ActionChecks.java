@@ -32,9 +32,11 @@ class ActionChecks {
     private final Partners partners;
     private final Lots lots;
     private final LaterReturns returns;
+    private final ShipmentSteps shipments;
 
     @Inject
-    ActionChecks(Databases databases, Partners partners, Lots lots, LaterReturns returns) {
+    ActionChecks(Databases databases, Partners partners, Lots lots, LaterReturns returns, ShipmentSteps shipments) {
+        this.shipments = shipments;
         this.databases = databases;
         this.partners = partners;
         this.lots = lots;
@@ -53,6 +55,7 @@ class ActionChecks {
             };
             refusals.forEach(one::refuse);
         }
+        shipments.check(round);
         returns.refuseOlderSales(draft.self, round);
     }
 

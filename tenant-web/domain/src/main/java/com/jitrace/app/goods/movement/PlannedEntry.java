@@ -136,6 +136,7 @@ record PlannedEntry(
                 List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
             case Action.Receive receive -> List.of(new Receive(goods, details));
             case Action.Sell sell -> List.of(new Sell(goods, details));
+            case Action.Supply supply -> List.of(new Sell(goods, details));
             case Action.Cancel cancel -> List.of(new Cancel(goods, details));
             case Action.Return back -> List.of(new Return(goods, details));
             case Action.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.RolledBack;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -155,18 +156,7 @@ public class RecordingMovements {
                 return List.of();
             });
         } catch (RolledBack e) {
-            return e.refusals;
-        }
-    }
-
-    /** Only an exception takes back what a transaction has written. */
-    private static final class RolledBack extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient List<Refusal> refusals;
-
-        RolledBack(List<Refusal> refusals) {
-            this.refusals = refusals;
+            return e.refusals();
         }
     }
 }

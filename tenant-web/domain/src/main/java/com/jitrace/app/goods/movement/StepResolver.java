@@ -49,6 +49,7 @@ class StepResolver {
     private final UnitLabels labels;
     private final Clock clock;
     private final Ids ids;
+    private final ShipmentSteps shipments;
 
     @Inject
     StepResolver(
@@ -57,7 +58,9 @@ class StepResolver {
             ExpectedGoodsReader reader,
             UnitLabels labels,
             Clock clock,
-            Ids ids) {
+            Ids ids,
+            ShipmentSteps shipments) {
+        this.shipments = shipments;
         this.databases = databases;
         this.resolver = resolver;
         this.reader = reader;
@@ -68,8 +71,9 @@ class StepResolver {
 
     Draft read(OrganisationId self, List<Step> steps) {
         long now = clock.millis();
-        List<PlannedStep> planned =
-                steps.stream().map(step -> named(self, step, now)).toList();
+        List<PlannedStep> planned = shipments.recognise(self, steps).stream()
+                .map(step -> named(self, step, now))
+                .toList();
         List<String> numbers = steps.stream()
                 .flatMap(step -> step.action() instanceof Action.Pack pack ? pack.label().stream() : Stream.empty())
                 .map(Sscc::value)

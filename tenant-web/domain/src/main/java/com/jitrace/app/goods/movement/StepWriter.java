@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.despatch.DespatchBook;
 import com.jitrace.app.goods.lot.ContractLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
@@ -14,16 +13,13 @@ import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -36,16 +32,16 @@ class StepWriter {
     private final Recording recording;
     private final Lots lots;
     private final UnitLabels labels;
-    private final DespatchBook book;
     private final ContractLots contractLots;
+    private final ShipmentSteps shipments;
 
     @Inject
-    StepWriter(Recording recording, Lots lots, UnitLabels labels, DespatchBook book, ContractLots contractLots) {
+    StepWriter(Recording recording, Lots lots, UnitLabels labels, ContractLots contractLots, ShipmentSteps shipments) {
+        this.shipments = shipments;
         this.contractLots = contractLots;
         this.recording = recording;
         this.lots = lots;
         this.labels = labels;
-        this.book = book;
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
@@ -55,12 +51,7 @@ class StepWriter {
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
-        Map<String, Party> advised = new HashMap<>();
-        for (PlannedEntry entry : checked.entries()) {
-            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
-                advised.computeIfAbsent(ship.to(), book::addressee);
-            }
-        }
+        Map<String, Party> advised = shipments.addressees(checked.entries());
         Map<String, String> opened = openLotsOfBrands(checked);
         return session -> write(session, who, checked, advised, new HashMap<>(opened));
     }
@@ -139,7 +130,6 @@ class StepWriter {
             Map<String, String> lotIds) {
         Recording.Entries entries =
                 recording.begin(session, planned.getFirst().event().act().written());
-        Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
 
         for (PlannedEntry entry : planned) {
             BrandShare share = entry.share();
@@ -148,17 +138,11 @@ class StepWriter {
                     share,
                     entry.pallet(),
                     (same, details) -> entry.statements(details, lot(session, entry, lotIds)));
-            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
-                advices.put(
-                        share.goods(),
-                        new DespatchBook.Addressed(
-                                share.party(), Objects.requireNonNull(advised.get(ship.to())), ship.advice()));
-            }
         }
         if (!(entries.send(who) instanceof Recorded.Waiting waiting)) {
             throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
         }
-        book.note(session, waiting, advices);
+        shipments.write(session, planned, waiting, advised);
         return waiting.outboxIds();
     }
 

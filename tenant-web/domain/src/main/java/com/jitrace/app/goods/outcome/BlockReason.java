@@ -14,6 +14,8 @@ public enum BlockReason {
     CODES_NEEDED,
     /** A partner did not sell them, and their serials do not show that it has them. */
     GUESSABLE_SERIAL,
+    /** A manufacturer has taken them over. */
+    SUPPLIED,
     /** A buyer has registered them. */
     OWNED,
     CANCELLED,

@@ -38,6 +38,16 @@ public final class Pieces {
         return of(List.of(new Stretch(ref, new Run.Span(first, last))));
     }
 
+    /** A bit is an item's index. */
+    public static Pieces of(String ref, BitSet items) {
+        return items.isEmpty() ? NONE : new Pieces(Map.of(ref, (BitSet) items.clone()));
+    }
+
+    /** The indices of its items in this batch. */
+    public BitSet indices(String ref) {
+        return (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
+    }
+
     public static Pieces ofItems(List<BatchItems> items) {
         return of(items.stream()
                 .flatMap(some -> some.ranges().ranges().stream()

@@ -135,15 +135,13 @@ public class UnitLabels {
     void copy(OrganisationId sender, List<String> sent, String toParty) {
         List<UnitLabel> known = databases.of(
                 sender,
-                session -> session
-                        .byMultipleIds(UnitLabel.class)
-                        .multiLoad(sent.stream()
-                                .flatMap(unit -> new Units(session).within(unit).stream())
-                                .distinct()
-                                .toList())
-                        .stream()
-                        .filter(Objects::nonNull)
-                        .toList());
+                session ->
+                        session
+                                .byMultipleIds(UnitLabel.class)
+                                .multiLoad(ShippedContents.of(session, sent).units())
+                                .stream()
+                                .filter(Objects::nonNull)
+                                .toList());
         if (known.isEmpty()) {
             return;
         }

@@ -74,6 +74,7 @@ public class SecurityEvent {
         DELIVERY_CONFIRMED,
         GATE_OPENED,
         GATE_CLOSED,
+        WARNING_CLEARED,
         PASSPORT_GRANTED,
         PASSPORT_REVOKED,
         PASSPORT_PERMIT,

@@ -16,6 +16,8 @@ public enum WorkKind {
     OWNER_MESSAGES(3, 1, Duration.ofMinutes(3)),
     /** A document may take 100 MB. No lease is needed, because each change checks that no other node was faster. */
     EPCIS(oneForEach(384, 1, 3), 1, Duration.ZERO),
+    /** No lease is needed, because each stage can be repeated. */
+    SUPPLIES(2, 1, Duration.ZERO),
     CHORES(3, 1, Duration.ZERO),
     MAIL(1, 1, Duration.ofMinutes(10)),
     ACCOUNTS(1, 1, Duration.ZERO),

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -72,6 +73,7 @@ public class Partners {
     public List<Addressee> addressees(OrganisationId self) {
         List<Addressee> all = partnerships.lasting(self).stream()
                 .flatMap(party -> receivers(self, party.tenant()).stream())
+                .distinct()
                 .toList();
         Function<String, PartnershipState> states =
                 partnerships.states(all.stream().map(Addressee::party).toList());
@@ -83,17 +85,30 @@ public class Partners {
     /** The same for the goods of one brand, with former partners, so that a refusal can say why. */
     public List<Addressee> receivers(OrganisationId self, OrganisationId brand) {
         if (brand.equals(self)) {
-            return all(self).stream()
+            List<Addressee> own = all(self).stream()
                     .map(partner -> new Addressee(partner.partyId(), partner.name()))
                     .toList();
+            // the brands for which it works may take its goods as parts
+            return Stream.concat(
+                            own.stream(),
+                            partnerships.lasting(self).stream()
+                                    .map(Party::tenant)
+                                    .filter(other -> !other.equals(self))
+                                    .flatMap(this::asAddressee)
+                                    .filter(customer -> own.stream()
+                                            .noneMatch(one ->
+                                                    Spelling.fold(one.name()).equals(Spelling.fold(customer.name())))))
+                    .toList();
         }
-        return Stream.concat(
-                        addressees(self, brand).stream(),
-                        organisations
-                                .find(brand)
-                                .map(found -> new Addressee(organisations.brandParty(brand), found.name()))
-                                .stream())
+        return Stream.concat(addressees(self, brand).stream(), asAddressee(brand))
                 .toList();
+    }
+
+    private Stream<Addressee> asAddressee(OrganisationId brand) {
+        return organisations
+                .find(brand)
+                .map(found -> new Addressee(organisations.brandParty(brand), found.name()))
+                .stream();
     }
 
     /** Whether goods may go from one party to another: within one brand, and between two of its partners only if one sees the other. */

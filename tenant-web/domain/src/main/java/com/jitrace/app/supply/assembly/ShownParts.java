@@ -4,12 +4,20 @@ import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.ShownPart.BuiltIn;
 import com.jitrace.app.supply.assembly.ShownPart.Condition;
 import com.jitrace.app.supply.assembly.ShownPart.Maker;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.ItemName;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Reads the parts of one item that the brand shows to everyone, with one query in the caller's transaction on the brand's database. */
@@ -99,5 +107,27 @@ public record ShownParts(Session session) {
                 condition,
                 MaterialUnit.valueOf(row.getString(8)),
                 row.getBoolean(9));
+    }
+
+    /** The first few of each shown part number that have codes. */
+    public List<ItemName> withCodes(String product, String ref, int index, int eachMax) {
+        Set<String> shown = new Bills(session)
+                .of(product).stream()
+                        .flatMap(bill -> bill.lines().stream())
+                        .filter(Bill.Line::shown)
+                        .map(Bill.Line::part)
+                        .collect(Collectors.toSet());
+        Map<String, List<Genealogy.CodedContent>> byPart = new Genealogy(session)
+                .codedContents(ref, new Run.Span(index, index)).stream()
+                        .collect(Collectors.groupingBy(
+                                some -> Optional.ofNullable(session.find(CertifiedBatch.class, some.ref()))
+                                        .map(CertifiedBatch::productId)
+                                        .orElse("")));
+        return shown.stream()
+                .flatMap(part -> byPart.getOrDefault(part, List.of()).stream()
+                        .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
+                                .mapToObj(one -> new ItemName(some.ref(), one)))
+                        .limit(eachMax))
+                .toList();
     }
 }

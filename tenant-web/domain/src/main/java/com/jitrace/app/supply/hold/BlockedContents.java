@@ -76,7 +76,7 @@ public final class BlockedContents {
     }
 
     /** The items that are held or recalled themselves. */
-    private Found own(String ref, Run.Span span) {
+    public Found own(String ref, Run.Span span) {
         Found found = new Found(new BitSet(), new BitSet());
         String product =
                 model.batch(session, ref).map(CertifiedBatch::productId).orElse("");

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.List;
 
 /** How many codes of a part number a supplier may draw from the manufacturer's quota in total. */
 @Entity
@@ -14,6 +15,7 @@ public class Allotment {
     private String partyId;
     private String productId;
     private long granted;
+    private String sources = "";
     private String grantedBy;
     private long grantedAt;
 
@@ -59,5 +61,14 @@ public class Allotment {
     /** Milliseconds since 1970, UTC. */
     public long grantedAt() {
         return grantedAt;
+    }
+
+    /** The GTINs of the goods that the supplier may deliver as this part under their maker's codes. */
+    public List<String> sources() {
+        return sources.isEmpty() ? List.of() : List.of(sources.split(" "));
+    }
+
+    void approve(List<String> gtins) {
+        sources = String.join(" ", gtins);
     }
 }

@@ -88,7 +88,8 @@ public class Allotments {
                         .map(Product::name)
                         .orElse(""),
                 allotment.granted(),
-                drawn(session, allotment));
+                drawn(session, allotment),
+                allotment.sources());
     }
 
     Supplying.Drawn batch(Session session, Party party, Allotment allotment, Draw draw) {
@@ -118,5 +119,21 @@ public class Allotments {
         return Sql.of(
                 "SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ?",
                 ref);
+    }
+
+    /** The supplier's allotment for which this GTIN is approved. */
+    Optional<Allotment> withSource(Session session, String party, String gtin) {
+        return of(session, party).stream()
+                .filter(one -> one.sources().contains(gtin))
+                .findFirst();
+    }
+
+    /** Whether the batch stands in for goods whose approval was taken back. */
+    public static boolean isFromWithdrawnSource(Session session, String ref) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ? AND d.source <> '' AND LOCATE(d.source, a.sources) = 0",
+                                ref)
+                        .number(session)
+                > 0;
     }
 }

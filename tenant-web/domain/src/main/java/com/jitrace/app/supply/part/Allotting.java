@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -19,6 +21,8 @@ public class Allotting {
     /** Most codes in one allotment. */
     public static final long CODES_MAX = 100_000_000;
 
+    private static final int SOURCES_MAX = 100;
+
     public sealed interface Outcome permits Granted, NotGranted {}
 
     /** @param drawn codes drawn so far, which count against the allotment */
@@ -28,16 +32,31 @@ public class Allotting {
     public record NotGranted(String code, String argument) implements Outcome {}
 
     /** An allotment for the manufacturer's list. */
-    public record Row(String party, String supplier, String product, String part, long granted, long drawn) {}
+    public record Row(
+            String party,
+            String supplier,
+            String product,
+            String part,
+            long granted,
+            long drawn,
+            List<String> sources) {}
 
     private final UnitOfWork unitOfWork;
     private final Events events;
     private final Allotments allotments;
     private final Mandates mandates;
     private final Partners partners;
+    private final Catalogue catalogue;
 
     @Inject
-    Allotting(UnitOfWork unitOfWork, Events events, Allotments allotments, Mandates mandates, Partners partners) {
+    Allotting(
+            UnitOfWork unitOfWork,
+            Events events,
+            Allotments allotments,
+            Mandates mandates,
+            Partners partners,
+            Catalogue catalogue) {
+        this.catalogue = catalogue;
         this.unitOfWork = unitOfWork;
         this.events = events;
         this.allotments = allotments;
@@ -47,13 +66,31 @@ public class Allotting {
 
     /** Sets how many codes the supplier may draw in total; fewer than it has drawn already are refused. */
     public Outcome grant(String party, String product, long codes) {
+        return grant(party, product, codes, Optional.empty());
+    }
+
+    /** @param sources typed GTINs, which replace {@link Allotment#sources} */
+    public Outcome grant(String party, String product, long codes, Optional<List<String>> sources) {
         if (codes < 0 || codes > CODES_MAX) {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
         SignedIn who = unitOfWork.user();
+        if (sources.orElse(List.of()).size() > SOURCES_MAX) {
+            return new NotGranted("supply.too-many-sources", String.valueOf(SOURCES_MAX));
+        }
+        for (String typed : sources.orElse(List.of())) {
+            if (Gtin.read(typed).isEmpty()
+                    || catalogue.withGtin(who.organisation(), typed).isPresent()) {
+                return new NotGranted("supply.no-source", typed);
+            }
+        }
+        Optional<List<String>> gtins = sources.map(all -> all.stream()
+                .map(typed -> Gtin.read(typed).orElseThrow().value())
+                .distinct()
+                .toList());
         return unitOfWork.inOwnDatabase(session -> {
             allotments.lock(session);
-            Outcome outcome = grant(session, who, new Wish(party, product, codes));
+            Outcome outcome = grant(session, who, new Wish(party, product, codes, gtins));
             if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
                 events.publish(session, new CodesGranted(unitOfWork.newId(), party, product, codes));
             }
@@ -61,7 +98,7 @@ public class Allotting {
         });
     }
 
-    private record Wish(String party, String product, long codes) {}
+    private record Wish(String party, String product, long codes, Optional<List<String>> sources) {}
 
     private Outcome grant(Session session, SignedIn who, Wish wish) {
         Optional<PartNumber> number = new Parts(session).number(wish.product());
@@ -81,6 +118,15 @@ public class Allotting {
         if (wish.codes() < drawn) {
             return new NotGranted("part.allot-drawn", String.format("%,d", drawn));
         }
+        for (String gtin : wish.sources().orElse(List.of())) {
+            if (allotments
+                    .withSource(session, wish.party(), gtin)
+                    .filter(other -> !other.id().equals(allotment.id()))
+                    .isPresent()) {
+                return new NotGranted("supply.source-twice", gtin);
+            }
+        }
+        wish.sources().ifPresent(allotment::approve);
         allotment.grant(wish.codes(), who.accountId(), unitOfWork.now());
         session.persist(allotment);
         return new Granted(wish.codes(), drawn);

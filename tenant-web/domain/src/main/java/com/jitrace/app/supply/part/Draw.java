@@ -16,6 +16,7 @@ public class Draw {
     private String drawnBy;
     private long drawnAt;
     private int fetched;
+    private String source = "";
 
     @SuppressWarnings("NullAway.Init")
     protected Draw() {}
@@ -58,5 +59,15 @@ public class Draw {
 
     void fetchedOnceMore() {
         fetched++;
+    }
+
+    Draw standingInFor(String gtin) {
+        source = gtin;
+        return this;
+    }
+
+    /** False for stand-ins, whose codes nobody gets. */
+    boolean isPrinted() {
+        return source.isEmpty();
     }
 }

@@ -161,7 +161,7 @@ public class DrawingCodes {
         Optional<Allotment> mine = allotments.of(session, party.id()).stream()
                 .filter(allotment -> draw != null && allotment.id().equals(draw.allotmentId()))
                 .findAny();
-        if (draw == null || mine.isEmpty()) {
+        if (draw == null || mine.isEmpty() || !draw.isPrinted()) {
             return new Unknown();
         }
         if (!mandates.covers(session, party.id(), mine.get().productId())) {

@@ -151,4 +151,10 @@ public final class Parts {
         session.persist(stored);
         seals.forEach(seal -> session.persist(new StoredSeal(stored.commitment(), seal.opening())));
     }
+
+    /** The rows of this organisation's outbox that register items of a batch. */
+    public List<Long> submissions(String ref) {
+        return Sql.of("SELECT DISTINCT outbox_id FROM part_record WHERE ref = ? AND outbox_id > 0", ref)
+                .list(session, row -> row.getLong(1));
+    }
 }

@@ -35,7 +35,8 @@ public class Supplying {
             Part part,
             long granted,
             long drawn,
-            boolean authorised) {}
+            boolean authorised,
+            List<String> sources) {}
 
     /** The part number itself, with the newest specification that the supplier may read. */
     public record Part(
@@ -97,7 +98,8 @@ public class Supplying {
                                         part,
                                         allotment.granted(),
                                         allotments.drawn(session, allotment),
-                                        mandates.covers(session, party.id(), allotment.productId())))
+                                        mandates.covers(session, party.id(), allotment.productId()),
+                                        allotment.sources()))
                                 .stream())
                         .toList());
     }
@@ -110,6 +112,7 @@ public class Supplying {
                                 party.tenant(),
                                 session -> allotments.of(session, party.id()).stream()
                                         .flatMap(allotment -> allotments.draws(session, allotment).stream()
+                                                .filter(Draw::isPrinted)
                                                 .map(draw -> allotments.batch(session, party, allotment, draw)))
                                         .toList())
                         .stream())

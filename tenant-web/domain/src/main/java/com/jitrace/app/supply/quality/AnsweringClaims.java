@@ -1,18 +1,26 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lets a supplier read and answer the quality notices that its manufacturers sent to it. */
 @ApplicationScoped
@@ -31,9 +39,11 @@ public class AnsweringClaims {
     private final Events events;
     private final CurrentUser user;
     private final Clock clock;
+    private final Databases databases;
 
     @Inject
-    AnsweringClaims(Customers customers, Events events, CurrentUser user, Clock clock) {
+    AnsweringClaims(Customers customers, Events events, CurrentUser user, Clock clock, Databases databases) {
+        this.databases = databases;
         this.customers = customers;
         this.events = events;
         this.user = user;
@@ -41,8 +51,12 @@ public class AnsweringClaims {
     }
 
     public List<Claim> all() {
-        return customers.each((session, customer) ->
-                Claim.list(session, Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party())));
+        return customers
+                .each((session, customer) ->
+                        Claim.list(session, Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party())))
+                .stream()
+                .map(this::aboutOwnItems)
+                .toList();
     }
 
     /** One claim; the manufacturer then sees that it was read. */
@@ -57,7 +71,8 @@ public class AnsweringClaims {
                     return Claim.list(session, Sql.of("?", customer.name()), own(customer, id));
                 })
                 .stream()
-                .findFirst();
+                .findFirst()
+                .map(this::aboutOwnItems);
     }
 
     /** Accepts or declines a claim, once, with cause and measure in words. */
@@ -101,5 +116,28 @@ public class AnsweringClaims {
 
     private static Sql own(Customers.Customer customer, String id) {
         return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
+    }
+
+    /** A supplier of goods under their own codes gets their numbers, by which it can trace them to the next supplier. */
+    private Claim aboutOwnItems(Claim claim) {
+        Pieces named = Pieces.of(Stream.of(claim.items().split(", "))
+                .flatMap(name -> ItemNumbers.read(name).stream())
+                .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
+                .toList());
+        String own = Origin.of(
+                        databases.read(user.required().organisation(), session -> new SupplyRows(session).asOwn(named)))
+                .items()
+                .stream()
+                .map(Origin.Stretch::name)
+                .collect(Collectors.joining(", "));
+        return new Claim(
+                claim.id(),
+                claim.partner(),
+                claim.part(),
+                own,
+                claim.fault(),
+                claim.due(),
+                claim.state(),
+                claim.reply());
     }
 }

@@ -107,9 +107,12 @@ public class GivingNotices {
         return new Given(id, found.goods().count());
     }
 
-    private static String keepOwn(Session session, QualityNotice notice, Goods goods) {
+    private String keepOwn(Session session, QualityNotice notice, Goods goods) {
         session.persist(notice);
         new Register(session).keep(notice, "", goods.items(), 0);
+        events.publish(
+                session,
+                new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), NoticeChanged.Change.WRITTEN));
         return notice.id();
     }
 

@@ -68,9 +68,7 @@ public class HandlingNotices {
                 return new NotDone(notice.isHeld() ? "quality.held-already" : "quality.closed-already");
             }
             String reason = reason(notice);
-            List<String> holds = targets(new Register(session).goods(notice)).stream()
-                    .map(target -> holding.hold(session, who, target, reason))
-                    .toList();
+            List<String> holds = holding.hold(session, who, targets(new Register(session).goods(notice)), reason);
             notice.held(clock.millis());
             return note(session, notice, deed(QualityNotice.State.HELD, "", holds));
         });

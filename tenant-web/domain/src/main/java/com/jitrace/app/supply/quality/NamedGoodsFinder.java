@@ -2,6 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Origin;
@@ -51,7 +52,7 @@ class NamedGoodsFinder {
         String text = typed.trim();
         Optional<Origin> origin = tracing.find(text);
         return databases.of(self, session -> {
-            List<StoredRecord> records = new Parts(session).numbered(text);
+            List<StoredRecord> records = new SupplyRows(session).withoutStandIns(new Parts(session).numbered(text));
             boolean lot = origin.filter(found -> !found.lot().isEmpty()).isPresent();
             if (severalLots(records, makers) || lot && !records.isEmpty()) {
                 return new Several();

@@ -41,6 +41,11 @@ public class QualityNotice {
     private long writtenAt;
     private long enteredAt;
     private long heldAt;
+    private String source = "";
+    private String cause = "";
+    private long endedAt;
+    private boolean warnsCustomers;
+    private String customerWords = "";
 
     @SuppressWarnings("NullAway.Init")
     protected QualityNotice() {}
@@ -55,6 +60,7 @@ public class QualityNotice {
         this.remedy = finding.remedy();
         this.severity = finding.severity();
         this.state = State.OPEN;
+        this.warnsCustomers = severity == Severity.CRITICAL;
         this.writtenByName = byName;
         this.writtenAt = now;
         this.enteredAt = now;
@@ -63,6 +69,7 @@ public class QualityNotice {
     /** Marks it as a notice that others handle. */
     QualityNotice given() {
         state = State.GIVEN;
+        warnsCustomers = false;
         return this;
     }
 
@@ -129,6 +136,54 @@ public class QualityNotice {
     /** Whether this organisation can still handle it. */
     public boolean isOpen() {
         return state != State.GIVEN && state != State.CLOSED;
+    }
+
+    /** Marks it as the warning of a maker whose goods came under their own codes, from this supplier. */
+    QualityNotice passedOn(String party, String sourceHash, String causeHash) {
+        fromParty = party;
+        source = sourceHash;
+        cause = causeHash;
+        return this;
+    }
+
+    String cause() {
+        return cause;
+    }
+
+    void reword(FaultDescription finding) {
+        words = finding.words();
+        remedy = finding.remedy();
+    }
+
+    void end(long now) {
+        endedAt = now;
+        warnsCustomers = false;
+    }
+
+    /** When its cause ended at the supplier, or the goods went back; 0 while it stands. */
+    public long endedAt() {
+        return endedAt;
+    }
+
+    /** Whether manufacturers that were supplied with its goods, or with items around them, are warned. Closing it does not change that. */
+    public boolean warnsCustomers() {
+        return warnsCustomers;
+    }
+
+    /** What a person wrote for them, or "". */
+    public String customerWords() {
+        return customerWords;
+    }
+
+    /** Only its maker can take a critical warning back. */
+    public boolean canBeCleared() {
+        return warnsCustomers && (source.isEmpty() || severity != Severity.CRITICAL);
+    }
+
+    /** @param text "" for the all-clear */
+    void tellCustomers(String text) {
+        warnsCustomers = !text.isEmpty();
+        customerWords = text;
     }
 
     void held(long now) {

@@ -7,10 +7,15 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.util.Map;
+import java.util.Optional;
 
 /** Notifies the other side of quality notices, claims and their answers. */
 @ApplicationScoped
 class QualityNotifications {
+    private static final Map<NoticeChanged.Change, String> TOLD_CHANGES =
+            Map.of(NoticeChanged.Change.ENDED, "quality.ended", NoticeChanged.Change.REWORDED, "quality.reworded");
+
     @Produces
     Subscriber notifier(Notifying notifying) {
         return new Notifier("quality-notifications", notifying)
@@ -22,6 +27,12 @@ class QualityNotifications {
                                         "quality.told",
                                         received.supplierName() + " · " + received.about(),
                                         page(received.notice())))
+                .on(
+                        NoticeChanged.TYPE,
+                        NoticeChanged.class,
+                        (brand, changed) -> Optional.ofNullable(TOLD_CHANGES.get(changed.change()))
+                                .map(kind -> Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                                        .get(kind, changed.about(), page(changed.notice()))))
                 .on(
                         ClaimSent.TYPE,
                         ClaimSent.class,

@@ -1,9 +1,13 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.Run;
 import jakarta.persistence.LockModeType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -95,5 +99,48 @@ record Register(Session session) {
                         "from NoticeDelivery t where t.noticeId = :notice order by t.id", NoticeDelivery.class)
                 .setParameter("notice", notice.id())
                 .list();
+    }
+
+    List<QualityNotice> warningCustomers() {
+        return session.createQuery("from QualityNotice n where n.warnsCustomers", QualityNotice.class)
+                .list();
+    }
+
+    /** Those from this source that have not ended, locked for a change. */
+    List<QualityNotice> passedOnBy(String source) {
+        return session
+                .createQuery(
+                        "select n.id from QualityNotice n where n.source = :source and n.endedAt = 0 order by n.id",
+                        String.class)
+                .setParameter("source", source)
+                .list()
+                .stream()
+                .flatMap(id -> handled(id).stream())
+                .toList();
+    }
+
+    /** Without entities, because a maker's warning can have any number of ranges. */
+    Pieces pieces(QualityNotice notice) {
+        return Pieces.of(Sql.of(
+                        "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                .list(
+                        session,
+                        row -> new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))));
+    }
+
+    void replaceItems(QualityNotice notice, Pieces items) {
+        session.flush();
+        Sql.of("DELETE FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                .execute(session);
+        List<List<Object>> rows = new ArrayList<>();
+        items.stretches()
+                .forEach(some -> rows.add(List.of(
+                        notice.id(),
+                        rows.size(),
+                        some.ref(),
+                        some.span().first(),
+                        some.span().last())));
+        Sql.insert(
+                session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
     }
 }

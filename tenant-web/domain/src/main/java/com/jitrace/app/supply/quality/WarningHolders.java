@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
@@ -9,15 +10,18 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.hold.HoldChanged;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.WhereUsed;
+import com.jitrace.app.sync.projection.EntryCertified;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tells the partners that hold, expect or have built in the goods of a supplier's notice. Each learns only its own items and the severity. */
+/** Tells the partners that hold, expect or have built in the goods of a supplier's notice, a critical own one, a hold or a recall. Each learns only its own items and the severity. */
 @ApplicationScoped
 class WarningHolders implements Subscriber {
     private static final int RANGES_NAMED_MAX = 5;
@@ -26,9 +30,16 @@ class WarningHolders implements Subscriber {
     private final Organisations organisations;
     private final WhereUsed whereUsed;
     private final Notifying notifying;
+    private final FindingWarnings finding;
 
     @Inject
-    WarningHolders(Databases databases, Organisations organisations, WhereUsed whereUsed, Notifying notifying) {
+    WarningHolders(
+            Databases databases,
+            Organisations organisations,
+            WhereUsed whereUsed,
+            Notifying notifying,
+            FindingWarnings finding) {
+        this.finding = finding;
         this.databases = databases;
         this.organisations = organisations;
         this.whereUsed = whereUsed;
@@ -42,30 +53,66 @@ class WarningHolders implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(NoticeReceived.TYPE);
+        return Set.of(NoticeReceived.TYPE, NoticeChanged.TYPE, HoldChanged.TYPE, "entry.recall");
     }
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String id = event.as(NoticeReceived.class).notice();
-        databases
-                .of(brand, session -> new Register(session).find(id))
-                .filter(QualityNotice::isOpen)
-                .ifPresent(notice -> warn(brand, notice, event));
+        switch (event.type()) {
+            case NoticeReceived.TYPE ->
+                warnOfNotice(brand, event.as(NoticeReceived.class).notice(), event);
+            case NoticeChanged.TYPE ->
+                Optional.of(event.as(NoticeChanged.class))
+                        .filter(one -> one.change() == NoticeChanged.Change.WRITTEN)
+                        .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
+            case HoldChanged.TYPE ->
+                Optional.of(event.as(HoldChanged.class))
+                        .filter(one -> !one.lifted())
+                        .ifPresent(one -> warn(
+                                brand,
+                                finding.ofHolds(brand, holds -> holds.placedWith(one.hold())),
+                                "quality.held-inside",
+                                "",
+                                event));
+            default -> warnOfRecalls(brand, event.as(EntryCertified.class).blockTime(), event);
+        }
         return Result.DONE;
     }
 
-    private void warn(OrganisationId brand, QualityNotice notice, StoredEvent event) {
-        Origin goods = databases.of(
-                brand, session -> new Register(session).goods(notice).origin(notice.about()));
-        String kind = notice.finding().severity() == Severity.CRITICAL ? "quality.critical-inside" : "quality.inside";
+    /** The entries of one block make one notification. */
+    private void warnOfRecalls(OrganisationId brand, long blockTime, StoredEvent event) {
+        warn(
+                brand,
+                finding.ofRecalls(brand, flag -> flag.blockTime() == blockTime),
+                "quality.recalled-inside",
+                "",
+                new StoredEvent(
+                        event.number(), event.type(), brand.value() + blockTime, event.happenedAt(), event.data()));
+    }
+
+    private void warnOfNotice(OrganisationId brand, String id, StoredEvent event) {
+        databases
+                .of(brand, session -> new Register(session).find(id))
+                .filter(notice -> notice.isOpen()
+                        && (notice.warnsCustomers() || !notice.fromParty().isEmpty()))
+                .ifPresent(notice -> warn(
+                        brand,
+                        finding.ofNotice(brand, notice),
+                        notice.finding().severity() == Severity.CRITICAL ? "quality.critical-inside" : "quality.inside",
+                        notice.fromParty(),
+                        event));
+    }
+
+    /** @param author the party that knows already, or "" */
+    private void warn(OrganisationId brand, Pieces goods, String kind, String author, StoredEvent event) {
         String brandName = organisations.find(brand).orElseThrow().name();
         whereUsed
-                .spread(brand, goods)
+                .spread(brand, Origin.of(goods))
                 .byParty()
                 .forEach((party, items) -> organisations
                         .partyById(party)
-                        .filter(holder -> !party.equals(notice.fromParty()))
+                        .filter(holder ->
+                                !party.equals(author) && holder.tenant().equals(brand))
                         .map(Party::organisation)
                         .filter(partner -> !partner.equals(brand) && !organisations.hasEnded(partner))
                         .ifPresent(partner -> notifying.roles(

@@ -6,6 +6,7 @@ import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.RecordedDeviations;
 import com.jitrace.app.supply.part.RecordedLots;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -73,6 +74,7 @@ final class CertifiedParts {
         private final String ref;
         private final String product;
         private final BlockedContents.Found contents;
+        private final boolean approved;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, Making> makings = new HashMap<>();
         private final Map<Integer, List<Finding>> findings = new HashMap<>();
@@ -81,6 +83,7 @@ final class CertifiedParts {
         Batch(String ref, String product, Run.Span span, List<Run> runs) {
             this.ref = ref;
             this.product = product;
+            this.approved = !Allotments.isFromWithdrawnSource(session, ref);
             this.contents = new BlockedContents(session, model, blocked).inside(ref, span);
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
             Sql.of(
@@ -149,6 +152,7 @@ final class CertifiedParts {
                     FactFinding.whereabouts(authority.self(), state),
                     made != null && may(new Question(made.author(), made.act(), product, made.region(), made.time())),
                     made != null
+                            && approved
                             && may(new Question(made.author(), made.act(), product, "", now))
                             && (state.addressee().isEmpty()
                                     || may(new Question(state.custodian(), "ship", product, "", now))),

@@ -252,9 +252,11 @@ public class GateScan {
             return List.of();
         }
         return Finding.objects(measured())
-                .map(one -> (one.text("name") + " " + one.text("value") + " "
-                                + (one.text("unit").equals("1") ? "" : Characteristic.asDrawn(one.text("unit"))))
-                        .strip())
+                .map(one -> shown(one.text("name"), one.text("value"), one.text("unit")))
                 .toList();
+    }
+
+    static String shown(String name, String value, String unit) {
+        return (name + " " + value + " " + (unit.equals("1") ? "" : Characteristic.asDrawn(unit))).strip();
     }
 }

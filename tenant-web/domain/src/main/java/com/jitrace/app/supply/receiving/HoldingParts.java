@@ -1,19 +1,26 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.hold.HoldChanged;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Holds parts back because of their quality, and lifts holds. */
@@ -28,9 +35,11 @@ public class HoldingParts {
     private final CurrentUser user;
     private final Clock clock;
     private final Ids ids;
+    private final Events events;
 
     @Inject
-    HoldingParts(Databases databases, CurrentUser user, Clock clock, Ids ids) {
+    HoldingParts(Databases databases, CurrentUser user, Clock clock, Ids ids, Events events) {
+        this.events = events;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
@@ -47,15 +56,43 @@ public class HoldingParts {
                 && target.first() >= 0
                 && target.last() >= target.first();
         return (lot || items) && !reason.isBlank() && reason.length() <= REASON_CHARACTERS_MAX
-                ? Optional.of(databases.of(who.organisation(), session -> hold(session, who, target, reason)))
+                ? Optional.of(databases.of(
+                        who.organisation(),
+                        session -> hold(session, who, List.of(target), reason).getFirst()))
                 : Optional.empty();
     }
 
     /** The same in the caller's transaction; the caller has checked the target and the reason. */
-    public String hold(Session session, SignedIn who, PartHold.Target target, String reason) {
-        PartHold hold = new PartHold(ids.next(), target, reason, who, clock.millis());
-        session.persist(hold);
-        return hold.id();
+    public List<String> hold(Session session, SignedIn who, List<PartHold.Target> targets, String reason) {
+        long now = clock.millis();
+        List<PartHold> holds = targets.stream()
+                .map(target -> new PartHold(ids.next(), target, reason, who, now))
+                .toList();
+        holds.forEach(session::persist);
+        events.publish(session, new HoldChanged(holds.getFirst().id(), false));
+        return holds.stream().map(PartHold::id).toList();
+    }
+
+    /** Holds items without a person's decision, in the caller's transaction; any administrator can lift them. Returns the holds' ids. */
+    public Set<String> holdFor(Session session, String cause, Pieces items, String reason) {
+        Map<String, PartHold.Target> byId = items.stretches().stream()
+                .collect(Collectors.toMap(
+                        some -> ids.next(),
+                        some -> PartHold.Target.ofItems(
+                                some.ref(), some.span().first(), some.span().last())));
+        new Holds(session).placeFor(cause, byId, reason, clock.millis());
+        return byId.keySet();
+    }
+
+    /** Lifts such holds, except for these items. What a person has lifted stays free. */
+    public void narrow(Session session, String cause, Pieces kept, String reason) {
+        DecisionLog.lock(session);
+        Pieces held = Pieces.of(new Holds(session)
+                .liftFor(cause, clock.millis()).stream()
+                        .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
+                        .toList());
+        holdFor(session, cause, held.and(kept), reason);
+        held.refs().forEach(ref -> new GateMemory(session).lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
     }
 
     /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
@@ -81,6 +118,7 @@ public class HoldingParts {
             hold.lift(who, words, clock.millis());
             session.flush();
             new GateMemory(session).lifted(hold.target());
+            events.publish(session, new HoldChanged(hold.id(), true));
             return true;
         });
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -166,15 +167,7 @@ public class ListingWaitingParts {
         String goods = row.getString("goods");
         boolean loose = goods.contains("/");
         String label = loose
-                ? revealing
-                        .openOwn(
-                                session,
-                                user.required().organisation(),
-                                CodePurpose.SINGLE_ITEM,
-                                row.getString("ref"),
-                                1)
-                        .code(row.getInt("item"))
-                        .value()
+                ? printed(session, row.getString("ref"), row.getInt("item"))
                 : labels.sscc(session, goods).orElse(goods);
         List<String> named =
                 List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
@@ -199,5 +192,13 @@ public class ListingWaitingParts {
                 scan,
                 asked.contains(goods),
                 row.getLong("since"));
+    }
+
+    private String printed(Session session, String ref, int index) {
+        RevealingCodes.RevealedCodes codes =
+                revealing.openOwn(session, user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
+        return codes.serial(session, index)
+                .map(PrintedSerial::text)
+                .orElseGet(() -> codes.code(index).value());
     }
 }

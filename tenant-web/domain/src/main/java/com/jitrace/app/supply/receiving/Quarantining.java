@@ -80,7 +80,7 @@ public class Quarantining {
         if (targets.isEmpty()) {
             return new NotDone("receiving.unpacked");
         }
-        targets.forEach(target -> holding.hold(session, who, target, words));
+        holding.hold(session, who, targets, words);
         List<KnownPart> parts = scan
                 .item()
                 .flatMap(item -> finding.now(session, self, item.ref(), item.index()))

@@ -74,6 +74,7 @@ public class ScanningParts {
     private final CodeLookup codeLookup;
     private final FactFinding finding;
     private final DecisionLog register;
+    private final RepeatedCodes repeatedCodes;
 
     @Inject
     ScanningParts(
@@ -81,7 +82,9 @@ public class ScanningParts {
             UnitFinding units,
             CodeLookup codeLookup,
             FactFinding finding,
-            DecisionLog register) {
+            DecisionLog register,
+            RepeatedCodes repeatedCodes) {
+        this.repeatedCodes = repeatedCodes;
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.codeLookup = codeLookup;
@@ -236,8 +239,9 @@ public class ScanningParts {
         KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
-            return store(session, gate, asked, Optional.of(part.item()), rules.of(part), refusal)
-                    .naming(seen.product());
+            Decided decided = store(session, gate, asked, Optional.of(part.item()), rules.of(part), refusal);
+            repeatedCodes.note(session, gate, decided.scan(), part);
+            return decided.naming(seen.product());
         }
         if (part.unit().isEmpty()) {
             memory.awaitMeasurement(gate, part, unitOfWork.now());

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.media.SharingFiles;
+import com.jitrace.app.goods.unit.ShippedContents;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -10,7 +11,6 @@ import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.part.StoredSeal;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
-import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -116,15 +116,15 @@ public class DeliveringRecords implements PreSubmitDelivery {
     }
 
     private static List<WritingRecords.Span> spans(Session session, Goods goods) {
-        if (goods instanceof Goods.OfUnit unit) {
-            List<ItemRun> runs = new Units(session).contents(unit.unit());
-            return runs.stream()
-                    .map(run -> new WritingRecords.Span(
-                            run.ref(), run.run().first(), run.run().last()))
-                    .toList();
-        }
+        ShippedContents contents = goods instanceof Goods.OfUnit unit
+                ? ShippedContents.of(session, List.of(unit.unit()))
+                : new ShippedContents(List.of(), ((Goods.Loose) goods).items());
         List<WritingRecords.Span> spans = new ArrayList<>();
-        for (BatchItems items : ((Goods.Loose) goods).items()) {
+        new Units(session)
+                .directlyInAny(contents.units())
+                .forEach(row -> spans.add(new WritingRecords.Span(
+                        row.ref(), row.run().first(), row.run().last())));
+        for (BatchItems items : contents.furtherItems()) {
             items.ranges()
                     .ranges()
                     .forEach(range -> spans.add(new WritingRecords.Span(items.batch(), range.first(), range.last())));

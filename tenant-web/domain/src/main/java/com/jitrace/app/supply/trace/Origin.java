@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 
@@ -29,5 +30,20 @@ public record Origin(String title, String lot, List<Stretch> items) {
 
     public long count() {
         return items.stream().mapToLong(Stretch::count).sum();
+    }
+
+    public static Origin of(Pieces items) {
+        return new Origin(
+                "",
+                "",
+                items.stretches().stream()
+                        .map(some -> new Stretch(some.ref(), some.span()))
+                        .toList());
+    }
+
+    public Pieces pieces() {
+        return Pieces.of(items.stream()
+                .map(some -> new Pieces.Stretch(some.ref(), some.span()))
+                .toList());
     }
 }

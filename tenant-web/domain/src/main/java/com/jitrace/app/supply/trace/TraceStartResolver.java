@@ -7,6 +7,7 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -126,7 +127,11 @@ class TraceStartResolver {
     }
 
     private Optional<Origin> recorded(Session session, String text) {
-        List<StoredRecord> records = new Parts(session).numbered(text);
+        List<StoredRecord> all = new Parts(session).numbered(text);
+        // a distributor knows the maker's lot only from the records of stand-ins
+        List<StoredRecord> records = Optional.of(new SupplyRows(session).withoutStandIns(all))
+                .filter(own -> !own.isEmpty())
+                .orElse(all);
         long lots = records.stream()
                 .map(record -> record.authorParty() + " " + record.productId())
                 .distinct()

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
@@ -126,12 +127,24 @@ public class WhereUsed {
      */
     public record Spread(Map<String, List<Origin.Stretch>> byParty, boolean anySold) {}
 
-    /** For goods of this brand, whose database has every step of them. */
-    public Spread spread(OrganisationId brand, Origin origin) {
+    /** The origin's items, and those that now contain something of it. */
+    public Pieces affected(OrganisationId brand, Origin origin) {
+        return withContainers(brand, origin).byRef.entrySet().stream()
+                .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
+                .reduce(Pieces.NONE, Pieces::or);
+    }
+
+    private Items withContainers(OrganisationId brand, Origin origin) {
         Items all = of(brand, origin).items();
         origin.items()
                 .forEach(some ->
                         all.add(some.ref(), some.span().first(), some.span().last()));
+        return all;
+    }
+
+    /** For goods of this brand, whose database has every step of them. */
+    public Spread spread(OrganisationId brand, Origin origin) {
+        Items all = withContainers(brand, origin);
         Map<String, Items> byParty = new TreeMap<>();
         Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
         Items sold = new Items();

@@ -5,9 +5,11 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
+import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -160,6 +162,17 @@ public class Outbox {
         return Optional.of(new OpenRows(session).decisions(items, limit))
                 .filter(rows -> rows.size() < limit)
                 .map(rows -> rows.stream().map(OpenRows.Unparsed::parse).toList());
+    }
+
+    /** The packings that are not certified yet. */
+    public static List<Pack> openPackings(Session session) {
+        return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
+                .texts(session)
+                .stream()
+                .flatMap(text -> StatementText.read(text).stream())
+                .filter(Pack.class::isInstance)
+                .map(Pack.class::cast)
+                .toList();
     }
 
     /** Whether any decision is not certified yet; those of another web node count after the {@link QueryCache}'s delay. */

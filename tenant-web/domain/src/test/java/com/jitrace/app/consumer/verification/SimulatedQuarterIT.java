@@ -212,6 +212,7 @@ class SimulatedQuarterIT {
                 checked.add(item) ? History.NONE : new Histories(session).of(lot.ref(), item.index(), now),
                 false,
                 "Gift set",
+                false,
                 ItemLabel.NONE,
                 new Verdict.Record(1, now, now, List.of()));
     }

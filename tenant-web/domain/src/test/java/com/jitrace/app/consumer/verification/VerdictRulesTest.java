@@ -328,6 +328,7 @@ class VerdictRulesTest {
                 history,
                 doubted,
                 "Gift set",
+                false,
                 ItemLabel.NONE,
                 record);
         return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));

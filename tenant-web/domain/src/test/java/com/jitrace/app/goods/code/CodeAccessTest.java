@@ -46,6 +46,7 @@ class CodeAccessTest {
         "CodePurpose.TAG_FILE, WritingTagFile",
         "CodePurpose.TAP_CHECK, TaggedItems",
         "CodePurpose.GATE_SNAPSHOT, SnapshotContents",
+        "CodePurpose.SUPPLIED_ITEMS, SuppliedOriginals",
         "CodePurpose.RECALL_FILTER, RecalledCodes",
         "CodePurpose.SINGLE_ITEM, ListingWaitingParts",
         "CodePurpose.EVENTS, FollowingRecords",
@@ -62,7 +63,7 @@ class CodeAccessTest {
     void allOtherCallersAskForSingleItems() {
         assertThat(naming("RevealingCodes "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name))
-                .containsExactly("ItemProofs", "OwnableItems", "PassportSubjects");
+                .containsExactly("ItemProofs", "OwnableItems", "PartPassports", "PassportSubjects");
         assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
     }
 

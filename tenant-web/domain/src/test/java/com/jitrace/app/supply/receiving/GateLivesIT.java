@@ -10,9 +10,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.purchasing.RatingSuppliers;
 import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
@@ -56,6 +58,7 @@ class GateLivesIT {
     private final BitSet bad = new BitSet();
     private final BitSet recalled = new BitSet();
     private final BitSet in = new BitSet();
+    private final BitSet scannedWhenIn = new BitSet();
     private final BitSet sentBack = new BitSet();
     private final BitSet packed = new BitSet();
     private final Map<Integer, String> holds = new HashMap<>();
@@ -168,6 +171,9 @@ class GateLivesIT {
         meet("scans");
         if (answer instanceof ScanningParts.Decided decided) {
             lastScan.put(index, decided.scan().id());
+            if (decided.scan().reasons().contains(Reason.ALREADY_RECEIVED)) {
+                scannedWhenIn.set(index);
+            }
             decided.scan().reasons().forEach(reason -> meet(reason.name()));
             if (decided.scan().decision() == Decision.ACCEPT) {
                 together(index).forEach(part -> cameIn(part, isGood(part)));
@@ -277,8 +283,13 @@ class GateLivesIT {
                                 + " WHERE p.state = 'IN' AND s.decision = 'ACCEPT' AND o.state = 'FINAL' ORDER BY 1")
                 .list(session, row -> row.getInt(1)));
         assertThat(accepted).isEqualTo(in.stream().boxed().toList());
+        List<Integer> cameTwice = works.clerk(HoldingParts.class, HoldingParts::inForce).stream()
+                .filter(hold -> hold.reason().equals(StandardWords.CAME_TWICE.stored()))
+                .map(hold -> hold.target().first())
+                .toList();
+        assertThat(cameTwice).isNotEmpty().doesNotHaveDuplicates().allMatch(scannedWhenIn::get);
         long blocked = in.stream()
-                .filter(index -> holds.containsKey(index) || recalled.get(index))
+                .filter(index -> holds.containsKey(index) || recalled.get(index) || cameTwice.contains(index))
                 .count();
         assertThat(works.admin(RatingSuppliers.class, RatingSuppliers::all)
                         .getFirst()

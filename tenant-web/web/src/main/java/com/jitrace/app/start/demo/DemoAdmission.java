@@ -3,6 +3,9 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.governance.Admission;
 import com.jitrace.app.governance.Proposal;
 import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
@@ -28,6 +31,7 @@ class DemoAdmission {
     private final DemoAccounts accounts;
     private final Clock clock;
     private final Databases databases;
+    private final AdmittingPartners partners;
 
     @Inject
     DemoAdmission(
@@ -36,7 +40,9 @@ class DemoAdmission {
             Proposals proposals,
             DemoAccounts accounts,
             Clock clock,
-            Databases databases) {
+            Databases databases,
+            AdmittingPartners partners) {
+        this.partners = partners;
         this.databases = databases;
         this.organisations = organisations;
         this.admission = admission;
@@ -57,6 +63,16 @@ class DemoAdmission {
             new PartnerRows(session).setReadsCodes(party, true);
             return true;
         });
+    }
+
+    /** By the brand's administrator with this login; returns the supplier's party. */
+    String admitSupplier(String login, OrganisationId brand, OrganisationId supplier, DemoJourney.ChainWait done) {
+        PartnerForm form =
+                new PartnerForm("", "", supplier.value(), Preset.SUPPLIER.name(), "DE", PartnerForm.USUAL_DAYS, false);
+        if (accounts.as(login, () -> partners.admit("", form)) instanceof AdmittingPartners.Admitted admitted) {
+            done.untilFinal(brand, admitted.submission());
+        }
+        return organisations.findParty(supplier, brand).orElseThrow().id();
     }
 
     /** Signs no other proposal, because the demo may already be in use. */

@@ -13,7 +13,7 @@ import java.util.Set;
 /** Authorises the demo's supplier to make bottles and corks, and allots it codes for them. */
 @ApplicationScoped
 class DemoAllotments {
-    private static final long ALLOTTED_CODES = 1_000;
+    static final long ALLOTTED_CODES = 1_000;
 
     private final Authorising authorising;
     private final Allotting allotting;

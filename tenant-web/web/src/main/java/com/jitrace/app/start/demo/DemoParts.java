@@ -110,7 +110,7 @@ public class DemoParts {
         add(demo, "TO_ASSEMBLE", magnums.subList(ASSEMBLED, magnums.size()));
     }
 
-    private static void add(DemoFile demo, String state, List<String[]> codes) {
+    static void add(DemoFile demo, String state, List<String[]> codes) {
         codes.forEach(row -> demo.parts.add(new DemoFile.Part(state, row[3], row[1], row[CODE])));
     }
 

@@ -48,9 +48,9 @@ public final class DemoTour {
                 ofBrand("recall", "RECALLED", "recalls"),
                 item("SOLD").map(item -> new Story("owner", path(item.url()), item.claimCode(), Optional.empty())),
                 demo.parts.stream()
-                        .filter(part -> part.state().equals("IN_STOCK"))
+                        .filter(part -> part.state().equals("WITH_BAD_CELLS"))
                         .findFirst()
-                        .map(part -> new Story("part", "", part.serial(), door("brand-clerk", "receive"))),
+                        .map(part -> new Story("part", path(part.url()), "", door("bikes-admin", "quality"))),
                 demo.packs.stream()
                         .filter(item -> item.pack().equals("battery"))
                         .findFirst()

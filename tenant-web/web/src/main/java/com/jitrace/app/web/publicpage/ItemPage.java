@@ -133,6 +133,12 @@ public final class ItemPage {
                 .orElse("");
     }
 
+    public List<String> passportsOf(DetailsSection.Part part) {
+        return packs.partPassports().getOrDefault(part.name(), List.of()).stream()
+                .map(path -> path + "?lang=" + text.language().tag())
+                .toList();
+    }
+
     public List<ShownSection> packSections() {
         return packs.sections();
     }

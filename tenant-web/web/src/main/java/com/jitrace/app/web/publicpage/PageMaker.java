@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.page.ReadingBrandContent;
 import com.jitrace.app.consumer.verification.AskingPacks;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.passport.reading.PartPassports;
 import com.jitrace.app.passport.reading.ReadingPassports;
 import com.jitrace.app.web.template.Templates;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,9 +24,16 @@ class PageMaker {
     private final ReadingBrandContent brands;
     private final Templates templates;
     private final ReadingPassports passports;
+    private final PartPassports partPassports;
 
     @Inject
-    PageMaker(AskingPacks packs, ReadingBrandContent brands, Templates templates, ReadingPassports passports) {
+    PageMaker(
+            AskingPacks packs,
+            ReadingBrandContent brands,
+            Templates templates,
+            ReadingPassports passports,
+            PartPassports partPassports) {
+        this.partPassports = partPassports;
         this.packs = packs;
         this.brands = brands;
         this.templates = templates;
@@ -37,7 +45,12 @@ class PageMaker {
                 verdict,
                 asked,
                 packs.content(verdict, asked.language(), languages)
-                        .withPassport(verdict.item().flatMap(passports::pageOf)),
+                        .withPassports(
+                                verdict.item().flatMap(passports::pageOf),
+                                verdict.item()
+                                        .filter(item -> !verdict.inside().isEmpty())
+                                        .map(partPassports::of)
+                                        .orElse(Map.of())),
                 brands.of(verdict, asked.text()));
     }
 

@@ -99,6 +99,29 @@ class SecondTierIT {
         SHOP.distributor.record("sales", PACKS.parts().items(5, 5).in(TestPartner.REGION));
     }
 
+    @Test
+    void aCodeThatComesTwiceHoldsThePartInStockAndRaisesAnAlert() {
+        TestSupply motors = TestSupply.drawn(BRAND, CELL_MAKER, 2);
+        Batch parts = motors.parts();
+        IntStream.range(0, 2).forEach(index -> motors.register(index, "10"));
+        CELL_MAKER.delivers(parts.all());
+        TestGate gate = TestGate.open(BRAND, parts.product());
+        IntStream.of(0, 0, 1).forEach(index -> gate.scan(parts.code(index)));
+        assertThat(BRAND.admin.get("holds").text())
+                .as("a scanner that fires twice")
+                .doesNotContain(parts.ref());
+
+        TestGate.assertDecision(gate.scan(parts.code(0)), "REJECT", "ALREADY_RECEIVED");
+
+        Batch bikes = BRAND.released(BRAND.product("Bike"), 1);
+        bill(bikes, parts);
+        assertThat(BRAND.admin
+                        .post("assemblies", assembly(bikes.code(0), parts.code(0)))
+                        .faults())
+                .containsExactly("assembly.on-hold");
+        assertThat(BRAND.admin.get("alerts?kind=PART_TWICE").text()).contains(parts.ref());
+    }
+
     private static List<String> warnings(TestPartner partner) {
         return partner.supplier.list("notices").stream()
                 .filter(one -> one.getString("kind").equals("quality.critical-inside"))

@@ -10,8 +10,8 @@ import jakarta.json.JsonObject;
 import java.util.List;
 
 /** A receiving gate of a brand for one product, at which its clerk scans. */
-record TestGate(TestBrand brand, String id) {
-    static TestGate open(TestBrand brand, String product) {
+public record TestGate(TestBrand brand, String id) {
+    public static TestGate open(TestBrand brand, String product) {
         return open(brand, product, Body.EMPTY);
     }
 
@@ -26,7 +26,7 @@ record TestGate(TestBrand brand, String id) {
         return "gates/" + id + "/scans";
     }
 
-    JsonObject scan(String seen) {
+    public JsonObject scan(String seen) {
         return scan(brand.clerk, Body.of("code", seen));
     }
 
@@ -50,7 +50,7 @@ record TestGate(TestBrand brand, String id) {
         return brand.admin.read("scans/" + scan.getString("id")).getString("standing");
     }
 
-    static void assertDecision(JsonObject scan, String decision, String... reasons) {
+    public static void assertDecision(JsonObject scan, String decision, String... reasons) {
         assertThat(scan.getString("decision")).as(scan.toString()).isEqualTo(decision);
         assertThat(Reply.rows(scan, "reasons"))
                 .as(scan.toString())

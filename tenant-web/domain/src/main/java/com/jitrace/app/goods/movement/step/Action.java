@@ -20,6 +20,7 @@ public sealed interface Action {
             case Transfer transfer -> Act.SHIP;
             case Receive receive -> Act.RECEIVE;
             case Sell sell -> Act.SELL;
+            case Supply supply -> Act.SELL;
             case Cancel cancel -> Act.CANCEL;
             case Return back -> Act.RETURN;
             case PackStep step -> Act.OBSERVE;
@@ -74,6 +75,13 @@ public sealed interface Action {
     record Receive() implements Action {}
 
     record Sell() implements Action {}
+
+    /**
+     * What the engine makes of a shipment to a manufacturer that takes the goods under their maker's codes.
+     *
+     * @param party the sender's own at that manufacturer
+     */
+    record Supply(String party, DespatchAdvice advice) implements Action {}
 
     /** Ends the codes of released items, such as rejects and samples. */
     record Cancel() implements Action {}

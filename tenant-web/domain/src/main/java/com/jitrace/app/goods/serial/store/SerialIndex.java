@@ -3,6 +3,7 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.supplied.SupplyLinks;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Finds the items of adopted serials, as far as the reader may know them. */
@@ -101,10 +104,12 @@ public class SerialIndex {
             for (IndexRows.Bound one : visible(party, serials)) {
                 AdoptedItem item = new AdoptedItem(party.tenant(), one.ref(), one.index());
                 exact.computeIfAbsent(one.serial(), first -> new ArrayList<>()).add(item);
-                byText.computeIfAbsent(new PrintedSerial("", one.serial().text()), first -> new ArrayList<>())
-                        .add(item);
             }
         }
+        exact.replaceAll((serial, items) -> serial.hasGtin() && items.size() > 1 ? nearest(self, items) : items);
+        exact.forEach((serial, items) -> byText.computeIfAbsent(
+                        new PrintedSerial("", serial.text()), first -> new ArrayList<>())
+                .addAll(items));
         Map<PrintedSerial, AdoptedItem> found = new HashMap<>();
         for (PrintedSerial serial : serials) {
             List<AdoptedItem> items = exact.getOrDefault(serial, byText.getOrDefault(serial, List.of()));
@@ -113,6 +118,42 @@ public class SerialIndex {
             }
         }
         return found;
+    }
+
+    /** Of a supplied item and its stand-in: the one that is on its way to the organisation, else its own, else the one that is not sold on. */
+    private List<AdoptedItem> nearest(OrganisationId self, List<AdoptedItem> items) {
+        return Stream.<Predicate<AdoptedItem>>of(
+                        item -> isComingTo(self, item),
+                        item -> item.brand().equals(self),
+                        item -> !state(item.brand(), item).status().equals(ItemState.SOLD))
+                .map(wanted -> items.stream().filter(wanted).toList())
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(items);
+    }
+
+    public boolean isComingTo(OrganisationId self, AdoptedItem item) {
+        return organisations
+                .findParty(self, item.brand())
+                .map(Party::id)
+                .equals(Optional.of(state(self, item).addressee()));
+    }
+
+    private ItemState state(OrganisationId reader, AdoptedItem item) {
+        return databases.read(reader, session -> model.state(session, item.ref(), item.index()));
+    }
+
+    /** False if no code of this brand's batch can be a serial of another brand that the organisation works for. */
+    public boolean mayFindStandIns(OrganisationId self, OrganisationId brand, String ref) {
+        return databases.read(
+                        brand,
+                        session -> cache.get(
+                                session,
+                                SupplyLinks.ANY,
+                                List.of(ref),
+                                () -> Sql.of("SELECT ?", SupplyLinks.anyOf(ref)).number(session) == 1))
+                && organisations.parties(self).stream()
+                        .anyMatch(party -> !party.tenant().equals(brand));
     }
 
     /** A guessable serial shows no possession. So a partner finds only items that it held or was sent, or is to make. */

@@ -40,8 +40,13 @@ public class AlertsPage {
 
         public String icon() {
             return switch (alert.finding().kind()) {
-                case TAG, COPY, CHECKS_AFTER_SALE, FAR_REGISTRATION, FAR_CHECK_REGISTRATION, UNRELEASED_REGISTRATION ->
-                    "twin";
+                case TAG,
+                        PART_TWICE,
+                        COPY,
+                        CHECKS_AFTER_SALE,
+                        FAR_REGISTRATION,
+                        FAR_CHECK_REGISTRATION,
+                        UNRELEASED_REGISTRATION -> "twin";
                 case DIVERSION, SALES_ABROAD, REFUSED_ATTEMPT, FOREIGN_RETURN, ENDED_PARTNER -> "turn";
                 case NOT_ARRIVED,
                         IMPLAUSIBLE_WAY,

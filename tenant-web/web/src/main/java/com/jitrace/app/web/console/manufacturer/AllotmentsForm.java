@@ -5,11 +5,14 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the suppliers' allotments of codes, and sets them. */
@@ -23,6 +26,7 @@ public class AllotmentsForm {
     private String party = "";
     private String part = "";
     private long codes = 1_000;
+    private String sources = "";
 
     @Inject
     AllotmentsForm(Allotting allotting, Partners partners, CurrentUser user, Shell shell) {
@@ -30,6 +34,35 @@ public class AllotmentsForm {
         this.partners = partners;
         this.user = user;
         this.shell = shell;
+    }
+
+    /** Fills the form with the allotment in the address. */
+    @PostConstruct
+    void begin() {
+        allotments().stream()
+                .filter(row -> isChosen(row.party(), row.product()))
+                .forEach(row -> {
+                    party = row.party();
+                    part = row.product();
+                    codes = row.granted();
+                    sources = sourcesOf(row);
+                });
+    }
+
+    private boolean isChosen(String supplier, String product) {
+        return shell.parameter("grant").equals(supplier + product);
+    }
+
+    public String sourcesOf(Allotting.Row row) {
+        return String.join(", ", row.sources());
+    }
+
+    /** An empty field takes approvals back only if it had shown them. */
+    private Optional<List<String>> typedSources() {
+        return Optional.of(Stream.of(sources.split("[\\s,;，；]+"))
+                        .filter(one -> !one.isEmpty())
+                        .toList())
+                .filter(typed -> !typed.isEmpty() || isChosen(party, part));
     }
 
     /** Whether the user can grant codes. */
@@ -48,7 +81,7 @@ public class AllotmentsForm {
     }
 
     public @Nullable String grant() {
-        Allotting.Outcome outcome = allotting.grant(party, part, codes);
+        Allotting.Outcome outcome = allotting.grant(party, part, codes, typedSources());
         if (outcome instanceof Allotting.NotGranted not) {
             return shell.refuse(shell.say(not.code(), not.argument()));
         }
@@ -78,5 +111,13 @@ public class AllotmentsForm {
 
     public void setCodes(long codes) {
         this.codes = codes;
+    }
+
+    public String getSources() {
+        return sources;
+    }
+
+    public void setSources(@Nullable String sources) {
+        this.sources = sources == null ? "" : sources;
     }
 }

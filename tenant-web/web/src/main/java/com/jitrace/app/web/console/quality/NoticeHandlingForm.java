@@ -45,7 +45,8 @@ public class NoticeHandlingForm {
         return tell(handling.close(page.id(), closing), "quality.close-done");
     }
 
-    private @Nullable String tell(HandlingNotices.Outcome outcome, String key) {
+    @Nullable
+    String tell(HandlingNotices.Outcome outcome, String key) {
         if (outcome instanceof HandlingNotices.Done done) {
             return shell.go("qualitynotice", key, done.made().size()) + "&id=" + page.id();
         }

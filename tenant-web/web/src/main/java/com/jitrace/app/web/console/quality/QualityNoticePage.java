@@ -2,9 +2,12 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.quality.Goods;
 import com.jitrace.app.supply.quality.NoticeRecall;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.trace.ReachLines;
@@ -73,6 +76,9 @@ public class QualityNoticePage {
     }
 
     static String stateKey(QualityNotice notice, NoticeRecall recall) {
+        if (notice.endedAt() > 0 && notice.isOpen()) {
+            return "quality.state.ended";
+        }
         return switch (recall) {
             case NONE, WAITING -> "quality.state." + notice.state();
             case APPROVED, DECLINED -> "quality.recall." + recall;
@@ -92,17 +98,19 @@ public class QualityNoticePage {
     }
 
     public String words() {
-        return notice().finding().words();
+        return StandardWords.translated(notice().finding().words(), shell.text());
     }
 
     public String todo() {
-        return notice().finding().remedy();
+        return StandardWords.translated(notice().finding().remedy(), shell.text());
     }
 
     public String items() {
-        return view().orElseThrow().goods().items().stream()
+        List<Origin.Stretch> items = view().orElseThrow().goods().items();
+        return items.stream()
+                .limit(Goods.STRETCHES_MAX)
                 .map(some -> shell.items(some.name()))
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.joining(", ", "", items.size() > Goods.STRETCHES_MAX ? ", …" : ""));
     }
 
     public List<ReachLines.Line> lines() {
@@ -144,7 +152,7 @@ public class QualityNoticePage {
         return isAdmin() || user.required().has(Role.BRAND_USER);
     }
 
-    private boolean isAdmin() {
+    boolean isAdmin() {
         return user.required().has(Role.BRAND_ADMIN);
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.receiving;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Here;
@@ -54,6 +55,10 @@ public class HoldsForm {
         return target.scope().equals(PartHold.LOT)
                 ? shell.say("trace.lot")
                 : new ItemNumbers(target.target(), target.first(), target.last()).in(shell.text());
+    }
+
+    public String reason(PartHold hold) {
+        return StandardWords.translated(hold.reason(), shell.text());
     }
 
     public boolean mayLift(PartHold hold) {

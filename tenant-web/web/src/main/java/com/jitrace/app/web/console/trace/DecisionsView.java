@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.HoldingParts;
@@ -50,7 +51,11 @@ public class DecisionsView {
         List<Line> lines = new ArrayList<>();
         scans.about(ref, index).forEach(scan -> lines.add(line(scan)));
         for (PartHold hold : holds.everOn(item.state().lot(), ref, index)) {
-            lines.add(new Line(hold.placedAt(), shell.say("quality.step.HELD"), hold.placedByName(), hold.reason()));
+            lines.add(new Line(
+                    hold.placedAt(),
+                    shell.say("quality.step.HELD"),
+                    hold.placedByName(),
+                    StandardWords.translated(hold.reason(), shell.text())));
             if (!hold.isInForce()) {
                 lines.add(new Line(
                         hold.liftedAt(), shell.say("receiving.lifted"), hold.liftedByName(), hold.liftedWords()));

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.receiving.ComparingParts;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.specification.Characteristic;
@@ -26,6 +27,9 @@ public record GateScanAnswer(
 
         @Schema(description = "The part number's name, or empty")
         String product,
+
+        @Schema(description = "For one part: what to compare with it")
+        Optional<GatePartRecord> onRecord,
 
         @Schema(description = "With MEASURE: scan the part again with these values")
         Optional<List<WantedMeasurement>> measure,
@@ -79,6 +83,14 @@ public record GateScanAnswer(
         @Schema(description = "With unit: the first of its parts that must not come in")
         Optional<List<GateUnitTrouble>> troubles) {
 
+    @Schema(description = "What is not on record is empty")
+    public record GatePartRecord(
+            @Schema(description = "Its path on this site") String picture,
+            String maker,
+            String serial,
+            String lot,
+            @Schema(description = "Like length 10.2 mm") List<String> values) {}
+
     public record WantedMeasurement(
             String name,
             @Schema(description = "UCUM") String unit,
@@ -100,13 +112,15 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided) {
+    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
                 scan.item().map(StoredGateDecision::name).orElse(""),
                 scan.decision().name(),
                 decided.product(),
+                onRecord.map(
+                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values())),
                 Optional.empty(),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),
@@ -136,6 +150,7 @@ public record GateScanAnswer(
                 StoredGateDecision.name(asked.item()),
                 "MEASURE",
                 asked.product(),
+                Optional.empty(),
                 Optional.of(asked.specification().characteristics().stream()
                         .map(WantedMeasurement::of)
                         .toList()),

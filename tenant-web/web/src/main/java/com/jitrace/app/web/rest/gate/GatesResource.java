@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.receiving.ComparingParts;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OpeningGates;
@@ -103,6 +104,9 @@ public class GatesResource {
     private DecidedScans decided;
 
     @Inject
+    private ComparingParts comparing;
+
+    @Inject
     private TakingSnapshots snapshots;
 
     @Inject
@@ -153,14 +157,13 @@ public class GatesResource {
             summary = "Judge scanned parts",
             description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
     public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
-        return new GateScansAnswer(scanning.scan(gate, request.all()).stream()
-                .map(GatesResource::answer)
-                .toList());
+        return new GateScansAnswer(
+                scanning.scan(gate, request.all()).stream().map(this::answer).toList());
     }
 
-    private static GateScanAnswer answer(ScanningParts.Answer answer) {
+    private GateScanAnswer answer(ScanningParts.Answer answer) {
         return switch (answer) {
-            case ScanningParts.Decided decided -> GateScanAnswer.of(decided);
+            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()));
             case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
             case ScanningParts.NoGate none -> throw Requests.notFound();
         };

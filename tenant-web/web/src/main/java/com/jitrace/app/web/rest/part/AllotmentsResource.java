@@ -16,6 +16,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -31,7 +32,12 @@ public class AllotmentsResource {
             @Schema(description = "The part number's id") String product,
 
             @Schema(description = "The most codes that the supplier may draw in total")
-            long codes) {}
+            long codes,
+
+            @Schema(
+                    description =
+                            "Up to 100 GTINs of goods that it may ship as this part under their maker's codes; without it they stay")
+            Optional<List<String>> sources) {}
 
     public record AllotmentAnswer(
             long granted,
@@ -45,7 +51,8 @@ public class AllotmentsResource {
             @Schema(description = "The part number's id") String product,
             @Schema(description = "The part number's name") String part,
             long granted,
-            long drawn) {}
+            long drawn,
+            @Schema(description = "The approved GTINs") List<String> sources) {}
 
     @Inject
     private Allotting allotting;
@@ -56,7 +63,13 @@ public class AllotmentsResource {
     public List<AllotmentRow> all() {
         return allotting.all().stream()
                 .map(row -> new AllotmentRow(
-                        row.party(), row.supplier(), row.product(), row.part(), row.granted(), row.drawn()))
+                        row.party(),
+                        row.supplier(),
+                        row.product(),
+                        row.part(),
+                        row.granted(),
+                        row.drawn(),
+                        row.sources()))
                 .toList();
     }
 
@@ -66,7 +79,7 @@ public class AllotmentsResource {
     @Operation(operationId = "grantCodes", summary = "Grant codes to a supplier")
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {
-        return switch (allotting.grant(request.party(), request.product(), request.codes())) {
+        return switch (allotting.grant(request.party(), request.product(), request.codes(), request.sources())) {
             case Allotting.Granted granted ->
                 Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn()))
                         .build();

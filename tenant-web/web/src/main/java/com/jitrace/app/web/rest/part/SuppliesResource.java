@@ -54,7 +54,10 @@ public class SuppliesResource {
             long drawn,
 
             @Schema(description = "Whether the supplier may register parts now")
-            boolean authorised) {
+            boolean authorised,
+
+            @Schema(description = "The GTINs of the goods that it may ship as this part under their maker's codes")
+            List<String> sources) {
         static SupplyOffer of(Supplying.Offer offer) {
             Supplying.Part part = offer.part();
             return new SupplyOffer(
@@ -69,7 +72,8 @@ public class SuppliesResource {
                     PartSpecification.of(part.specification()),
                     offer.granted(),
                     offer.drawn(),
-                    offer.authorised());
+                    offer.authorised(),
+                    offer.sources());
         }
     }
 

@@ -30,6 +30,12 @@ public record QualityNoticeDetails(
         @Schema(description = "When it reached this organisation, in milliseconds since 1970")
         long enteredAt,
 
+        @Schema(description = "When the maker took it back or the goods went back; 0 while it stands")
+        long endedAt,
+
+        @Schema(description = "Whether manufacturers that have its goods are warned")
+        boolean warnsCustomers,
+
         String lot,
         @Schema(description = "Like 7F3KQ/0-99") List<String> items,
         List<QualityNoticeStep> steps,
@@ -69,6 +75,8 @@ public record QualityNoticeDetails(
                 notice.writtenByName(),
                 notice.writtenAt(),
                 notice.enteredAt(),
+                notice.endedAt(),
+                notice.warnsCustomers(),
                 view.goods().lot(),
                 view.goods().items().stream().map(Origin.Stretch::name).toList(),
                 view.steps().stream()

@@ -8,6 +8,7 @@ import com.jitrace.app.supply.quality.HandlingNotices;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.supply.quality.TellingCustomers;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Quality notices about faulty goods: suppliers write them; manufacturers receive them, hold the goods back, request recalls and close them. */
@@ -87,6 +89,10 @@ public class QualityNoticesResource {
     public record QualityNoticeClosingRequest(
             @Schema(description = "1 to 300 characters") String words) {}
 
+    public record CustomerWarningRequest(
+            @Schema(description = "What the customers read, 1 to 1,000 characters")
+            String words) {}
+
     public record ClosedQualityNotice(QualityNotice.State state, List<String> made) {}
 
     @Inject
@@ -97,6 +103,9 @@ public class QualityNoticesResource {
 
     @Inject
     private HandlingNotices handling;
+
+    @Inject
+    private TellingCustomers telling;
 
     @GET
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -162,6 +171,24 @@ public class QualityNoticesResource {
     public ClosedQualityNotice close(@PathParam("id") String id, QualityNoticeClosingRequest request) {
         HandlingNotices.Done done = done(handling.close(id, request.words()));
         return new ClosedQualityNotice(done.state(), done.made());
+    }
+
+    @POST
+    @Path("{id}/warnings")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(operationId = "warnCustomers", summary = "Warn the manufacturers that have a notice's goods")
+    @APIResponse(responseCode = "204", description = "They are being warned")
+    public void warn(@PathParam("id") String id, CustomerWarningRequest request) {
+        done(telling.warn(id, request.words()));
+    }
+
+    @POST
+    @Path("{id}/all-clears")
+    @Allowed(Role.BRAND_ADMIN)
+    @Operation(operationId = "giveAllClear", summary = "Take a warning to manufacturers back")
+    @APIResponse(responseCode = "204", description = "Their warnings are being ended")
+    public void clear(@PathParam("id") String id) {
+        done(telling.clear(id));
     }
 
     private static HandlingNotices.Done done(HandlingNotices.Outcome outcome) {

@@ -297,6 +297,8 @@ final class Probes {
             post("/api/v1/quality-notices/{id}/holds", "{}", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/recalls", "{\"reason\":\"r\",\"remedy\":\"m\"}", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/closings", "{\"words\":\"w\"}", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/warnings", "{\"words\":\"w\"}", Kind.NOTICE),
+            post("/api/v1/quality-notices/{id}/all-clears", "{}", Kind.NOTICE),
             get("/api/v1/quality-notices/{id}/claims", Kind.NOTICE),
             post("/api/v1/quality-notices/{id}/claims", "{}", Kind.NOTICE),
             post(

@@ -1,0 +1,56 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Items that a manufacturer has taken over come back only when it ships them back. Otherwise they would be in stock twice. */
+@ApplicationScoped
+class SuppliedGoodsRule implements MovementRule {
+    private final Databases databases;
+
+    @Inject
+    SuppliedGoodsRule(Databases databases) {
+        this.databases = databases;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return act == Act.RETURN || act == Act.CORRECT;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        return BlockedGoods.refusals(movement.shares().stream()
+                .flatMap(share -> share.items().stream()
+                        .flatMap(items -> supplied(share.party().tenant(), items).stretches().stream()))
+                .map(some -> BlockedGoods.of(
+                        BlockReason.SUPPLIED,
+                        NamedGoods.items(
+                                some.ref(), some.span().first(), some.span().last()),
+                        ""))
+                .toList());
+    }
+
+    private Pieces supplied(OrganisationId brand, BatchItems items) {
+        Run.Span span = new Run.Span(
+                items.ranges().ranges().getFirst().first(), items.ranges().last());
+        return Pieces.of(
+                        items.batch(),
+                        databases.read(brand, session -> new SupplyLinks(session).supplied(items.batch(), span)))
+                .and(Pieces.ofItems(List.of(items)));
+    }
+}

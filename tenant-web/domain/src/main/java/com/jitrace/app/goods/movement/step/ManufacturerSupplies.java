@@ -1,0 +1,20 @@
+package com.jitrace.app.goods.movement.step;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.chain.entry.BatchItems;
+import java.util.List;
+import org.hibernate.Session;
+
+/** The customer's side of an {@link Action.Supply}, whose own entry only sells the goods. */
+public interface ManufacturerSupplies {
+    /** Whether the manufacturer of this partner has approved any goods of another brand from it. */
+    boolean hasApprovedSources(Party supplier);
+
+    /** Call it outside transactions. */
+    List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items);
+
+    /** @param sale the rows of the outbox that this transaction has written */
+    void begin(Session session, Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale);
+}

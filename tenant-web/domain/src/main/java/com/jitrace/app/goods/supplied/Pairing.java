@@ -1,0 +1,69 @@
+package com.jitrace.app.goods.supplied;
+
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Ranges;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Items of one batch, and the batch of a customer whose items stand in for them in the same order. A bit is an item's index in its batch.
+ *
+ * @param takenBack the stand-ins whose pairs have ended
+ */
+public record Pairing(String ref, Ranges items, String standInRef, BitSet takenBack) {
+    public static Pairing read(ResultSet row) throws SQLException {
+        return new Pairing(
+                row.getString("ref"),
+                Ranges.parse(row.getString("items")),
+                row.getString("stand_in_ref"),
+                BitSet.valueOf(row.getBytes("taken_back")));
+    }
+
+    /** The index of each stand-in's original. */
+    public int[] originals() {
+        return items.ranges().stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .toArray();
+    }
+
+    public Run.Span span() {
+        return new Run.Span(items.ranges().getFirst().first(), items.last());
+    }
+
+    /** The stand-ins of those pairs that have not ended. */
+    public BitSet standInsOf(IntPredicate original) {
+        int[] originals = originals();
+        BitSet found = new BitSet();
+        IntStream.range(0, originals.length)
+                .filter(standIn -> original.test(originals[standIn]))
+                .forEach(found::set);
+        found.andNot(takenBack);
+        return found;
+    }
+
+    public BitSet originalsOf(BitSet standIns) {
+        int[] originals = originals();
+        BitSet found = new BitSet();
+        standIns.stream().forEach(standIn -> found.set(originals[standIn]));
+        return found;
+    }
+
+    /** The originals of those pairs that have not ended. */
+    public BitSet supplied() {
+        return originalsOf(standInsOf(any -> true));
+    }
+
+    boolean isSupplied(int original) {
+        int before = 0;
+        for (Ranges.Range range : items.ranges()) {
+            if (range.first() <= original && original <= range.last()) {
+                return !takenBack.get(before + original - range.first());
+            }
+            before += range.count();
+        }
+        return false;
+    }
+}

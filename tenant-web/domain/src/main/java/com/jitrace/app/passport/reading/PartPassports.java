@@ -1,0 +1,84 @@
+package com.jitrace.app.passport.reading;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.supply.assembly.ShownParts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the passports of the parts that a brand shows on an item's page. Call it outside a transaction. */
+@ApplicationScoped
+public class PartPassports {
+    /** Of each part number. */
+    private static final int PARTS_MAX = 4;
+
+    private final Databases databases;
+    private final RevealingCodes revealing;
+    private final CodeLookup codeLookup;
+    private final Catalogue catalogue;
+    private final ReadingPassports passports;
+
+    @Inject
+    PartPassports(
+            Databases databases,
+            RevealingCodes revealing,
+            CodeLookup codeLookup,
+            Catalogue catalogue,
+            ReadingPassports passports) {
+        this.databases = databases;
+        this.revealing = revealing;
+        this.codeLookup = codeLookup;
+        this.catalogue = catalogue;
+        this.passports = passports;
+    }
+
+    /** The paths of their pages, by the name of the part number. */
+    public Map<String, List<String>> of(IssuedItem item) {
+        Map<String, List<String>> pages = new HashMap<>();
+        databases
+                .read(
+                        item.brand(),
+                        session -> new ShownParts(session)
+                                .withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
+                .forEach(name -> revealing
+                        .item(item.brand(), name.batch(), name.index())
+                        .ifPresent(part -> pageOf(part)
+                                .ifPresent(page -> pages.merge(
+                                        catalogue
+                                                .find(item.brand(), part.productId())
+                                                .orElseThrow()
+                                                .name(),
+                                        List.of(page),
+                                        (known, next) -> Stream.concat(known.stream(), next.stream())
+                                                .distinct()
+                                                .toList()))));
+        return pages;
+    }
+
+    /** A link has no code but the one on the part's label, so a part with another serial leads to its model. */
+    private Optional<String> pageOf(IssuedItem part) {
+        Optional<PrintedSerial> serial = databases.read(part.brand(), session -> codeLookup.serial(session, part));
+        if (serial.isEmpty()) {
+            return passports.pageOf(part);
+        }
+        return Code.read(serial.get().text())
+                .flatMap(codeLookup::locate)
+                .flatMap(passports::pageOf)
+                .or(() -> Stream.of(serial.get().gtin(), part.gtin().value())
+                        .filter(gtin ->
+                                passports.read(gtin, ReadingPassports.NEWEST, "") instanceof PassportReading.Shown)
+                        .findFirst()
+                        .map(gtin -> new ProductIdentifier(gtin, "", "").page()));
+    }
+}

@@ -1,0 +1,129 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AuthorisationChoice;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.part.ApprovedSources;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Checks the customer's side of a supply before the goods are sold, and stores it for {@link SupplyWork}. */
+@ApplicationScoped
+class BeginningSupplies implements ManufacturerSupplies {
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final ApprovedSources sources;
+    private final SuppliedOriginals originals;
+    private final AuthorisationChoice authorisations;
+    private final WorkRunner runner;
+
+    @Inject
+    BeginningSupplies(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ApprovedSources sources,
+            SuppliedOriginals originals,
+            AuthorisationChoice authorisations,
+            WorkRunner runner) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.sources = sources;
+        this.originals = originals;
+        this.authorisations = authorisations;
+        this.runner = runner;
+    }
+
+    @Override
+    public boolean hasApprovedSources(Party supplier) {
+        return sources.any(supplier);
+    }
+
+    @Override
+    public List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items) {
+        Party supplier = organisations.partyById(supply.party()).orElseThrow();
+        if (organisations.hasEnded(supplier.tenant())) {
+            return List.of(new Refusal("", "partners.not-for-shipping"));
+        }
+        List<Refusal> refusals = new ArrayList<>();
+        items.stream()
+                .collect(Collectors.groupingBy(
+                        some -> originals.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
+                .forEach((gtin, some) -> sources.refusal(supplier, gtin, ItemLists.count(some))
+                        .or(() -> sources.find(supplier, gtin)
+                                .flatMap(part -> unauthorised(
+                                        where,
+                                        new BrandShare(
+                                                supplier,
+                                                false,
+                                                new Goods.Loose(some),
+                                                Set.of(part.productId()),
+                                                ItemLists.count(some)))))
+                        .ifPresent(refusals::add));
+        items.stream()
+                .flatMap(some -> originals.held(some).stretches().stream())
+                .map(some -> new Refusal(
+                        NamedGoods.items(
+                                        some.ref(),
+                                        some.span().first(),
+                                        some.span().last())
+                                .toString(),
+                        "supply.on-hold"))
+                .forEach(refusals::add);
+        return refusals;
+    }
+
+    private Optional<Refusal> unauthorised(PlaceInput where, BrandShare parts) {
+        return unitOfWork.readDatabaseOf(
+                parts.party().organisation(),
+                session -> Stream.of(Act.COMMISSION, Act.SHIP)
+                        .flatMap(act -> authorisations.refusal(session, act, Optional.of(where), parts).stream())
+                        .findFirst());
+    }
+
+    @Override
+    public void begin(
+            Session session, Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
+        SignedIn who = unitOfWork.user();
+        new SupplyRows(session)
+                .add(
+                        new SupplyShipment(
+                                unitOfWork.newId(),
+                                supply.party(),
+                                where.region(),
+                                where.city(),
+                                String.join("\n", supply.advice().orders()),
+                                supply.advice().despatch(),
+                                who.accountId(),
+                                who.displayName(),
+                                unitOfWork.now(),
+                                ItemLists.count(items),
+                                SupplyShipment.SupplyStage.SELLING,
+                                SupplyRows.written(sale),
+                                "",
+                                ""),
+                        items);
+        runner.wakeAfterCommit(WorkKind.SUPPLIES);
+    }
+}

@@ -1,0 +1,40 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lists what the signed-in organisation has shipped to manufacturers under the makers' codes. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
+public class ListingSupplies {
+    public static final int ROWS_MAX = 50;
+
+    public record ListedSupply(SupplyShipment shipment, String customer) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+
+    @Inject
+    ListingSupplies(UnitOfWork unitOfWork, Organisations organisations) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+    }
+
+    /** Newest first. */
+    public List<ListedSupply> list(int offset) {
+        return unitOfWork.inOwnDatabase(session -> new SupplyRows(session).newest(offset, ROWS_MAX)).stream()
+                .map(one -> new ListedSupply(
+                        one,
+                        organisations
+                                .partyById(one.party())
+                                .flatMap(party -> organisations.find(party.tenant()))
+                                .orElseThrow()
+                                .name()))
+                .toList();
+    }
+}

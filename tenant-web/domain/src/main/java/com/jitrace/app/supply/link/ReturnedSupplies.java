@@ -1,0 +1,74 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Gives a sender its own items back when it receives their stand-ins, or corrects their shipment. */
+@ApplicationScoped
+class ReturnedSupplies implements Subscriber {
+    private final Databases databases;
+    private final ReadModel model;
+    private final SupplySenders senders;
+    private final UndoingSupplies undoing;
+    private final WorkRunner runner;
+
+    @Inject
+    ReturnedSupplies(
+            Databases databases, ReadModel model, SupplySenders senders, UndoingSupplies undoing, WorkRunner runner) {
+        this.databases = databases;
+        this.model = model;
+        this.senders = senders;
+        this.undoing = undoing;
+        this.runner = runner;
+    }
+
+    @Override
+    public String name() {
+        return "returned-supplies";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("entry.receive", "entry.correct");
+    }
+
+    @Override
+    public Result handle(OrganisationId sender, StoredEvent event) {
+        EntryCertified entry = event.as(EntryCertified.class);
+        if (databases
+                .read(sender, session -> new SupplyRows(session).newest(0, 1))
+                .isEmpty()) {
+            return Result.DONE;
+        } else if (databases.read(sender, model::cursor).height() < entry.height()) {
+            // the read model is being rebuilt
+            return Result.TRY_LATER;
+        }
+        Pieces moved = Pieces.of(databases.read(sender, session -> model.stepsOf(session, entry.entry())).stream()
+                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                .toList());
+        for (SupplyRows.SupplyLine line :
+                databases.read(sender, session -> new SupplyRows(session).ofStandIns(moved.refs()))) {
+            SupplyShipment shipment = databases.read(sender, session -> new SupplyRows(session).get(line.shipment()));
+            if (shipment.party().equals(entry.author())) {
+                senders.runAs(shipment, () -> {
+                    undoing.takeBack(shipment, line, moved, entry.act().equals(Act.RECEIVE.written()));
+                    return true;
+                });
+                runner.wake(WorkKind.SUPPLIES, sender);
+            }
+        }
+        return Result.DONE;
+    }
+}

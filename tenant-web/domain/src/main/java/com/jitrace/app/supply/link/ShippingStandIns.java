@@ -1,0 +1,68 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Ships stand-ins in cases and pallets with the labels of those that their originals filled. Without the right to pack, they go loose. */
+@ApplicationScoped
+class ShippingStandIns {
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final RecordingMovements movements;
+    private final UnitLabels labels;
+
+    @Inject
+    ShippingStandIns(
+            UnitOfWork unitOfWork, Organisations organisations, RecordingMovements movements, UnitLabels labels) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.movements = movements;
+        this.labels = labels;
+    }
+
+    Optional<Refusal> ship(SupplyShipment shipment, Party supplier, List<Pairing> all) {
+        Optional<PlaceInput> where = Optional.of(shipment.where());
+        MirroredUnits units =
+                unitOfWork.inOwnDatabase(session -> new MirroredUnits(session, labels, unitOfWork::newId, all));
+        List<Step> steps = new ArrayList<>(units.packings(where));
+        Action ship = new Action.Ship(organisations.brandParty(supplier.tenant()), shipment.advice());
+        all.forEach(pairs -> steps.add(new Step(
+                0,
+                ship,
+                new Selection.Range(pairs.standInRef(), 0, pairs.items().count() - 1),
+                where)));
+        CheckedSteps checked = movements.check(steps);
+        return checked.refused().stream()
+                .filter(one -> one.step().act() == Act.SHIP)
+                .map(CheckedSteps.RefusedStep::refusal)
+                .findFirst()
+                .or(() -> movements.record(checked, (session, write) -> {
+                    SupplyRows rows = new SupplyRows(session);
+                    if (rows.lock(shipment)) {
+                        labels.keepAll(session, units.labels());
+                        rows.advance(
+                                shipment,
+                                SupplyShipment.SupplyStage.SHIPPING,
+                                ((Recorded.Waiting) write.get()).outboxIds());
+                    }
+                    return Optional.<Refusal>empty();
+                }));
+    }
+}

@@ -1,0 +1,148 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.adoption.SerialForm;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.registration.RegisteringStandIns.MakersData;
+import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Reads what a customer learns of supplied items from their brand's database: labels, lots and open values. Call it outside transactions. */
+@ApplicationScoped
+class SuppliedOriginals {
+    private static final int ITEMS_PER_QUERY_MAX = Parts.ROWS_MAX / 4;
+
+    private final Databases databases;
+    private final RevealingCodes revealing;
+    private final SerialIndex serials;
+    private final ReadModel model;
+    private final Lots lots;
+
+    @Inject
+    SuppliedOriginals(Databases databases, RevealingCodes revealing, SerialIndex serials, ReadModel model, Lots lots) {
+        this.databases = databases;
+        this.revealing = revealing;
+        this.serials = serials;
+        this.model = model;
+        this.lots = lots;
+    }
+
+    IssuedBatch batch(String ref) {
+        return revealing.findBatch(ref).orElseThrow();
+    }
+
+    /** Bought goods that are sold on keep their maker's. */
+    String printedGtin(String ref) {
+        return databases
+                .read(batch(ref).brand(), session -> serials.adoption(session, ref))
+                .map(Adoption::gtin)
+                .orElse(batch(ref).gtin().value());
+    }
+
+    Pieces held(BatchItems items) {
+        return Pieces.of(
+                        items.batch(),
+                        databases.read(
+                                batch(items.batch()).brand(),
+                                session -> new BlockedContents(session, model)
+                                        .own(
+                                                items.batch(),
+                                                new Run.Span(
+                                                        items.ranges()
+                                                                .ranges()
+                                                                .getFirst()
+                                                                .first(),
+                                                        items.ranges().last()))
+                                        .held()))
+                .and(Pieces.ofItems(List.of(items)));
+    }
+
+    /** Only once their sale is final, which proves that the sender had them. */
+    AdoptingLabels.ForeignLabels labels(Pairing pairs) {
+        OrganisationId maker = batch(pairs.ref()).brand();
+        String gtin = printedGtin(pairs.ref());
+        return databases.of(maker, session -> {
+            RevealingCodes.RevealedCodes codes = revealing.openOwn(
+                    session,
+                    maker,
+                    CodePurpose.SUPPLIED_ITEMS,
+                    pairs.ref(),
+                    pairs.items().count());
+            // a random serial without a GTIN would open the stand-in's page on the customer's own domain
+            SerialForm form = serials.adoption(session, pairs.ref())
+                    .map(list -> new SerialForm(list.withGtin(), list.withGtin() && !list.guessable()))
+                    .orElse(new SerialForm(true, true));
+            return new AdoptingLabels.ForeignLabels(
+                    pairs.standInRef(),
+                    gtin,
+                    form,
+                    IntStream.of(pairs.originals())
+                            .mapToObj(index -> codes.serial(session, index)
+                                    .map(PrintedSerial::text)
+                                    .orElseGet(() -> codes.code(index).value()))
+                            .toList());
+        });
+    }
+
+    /** In the order of the stand-ins. */
+    List<MakersData> data(Pairing pairs) {
+        return databases.of(batch(pairs.ref()).brand(), session -> {
+            List<MakersData> all = new ArrayList<>();
+            for (Ranges.Range range : pairs.items().ranges()) {
+                for (int first = range.first(); first <= range.last(); first += ITEMS_PER_QUERY_MAX) {
+                    all.addAll(
+                            data(session, pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
+                    session.clear();
+                }
+            }
+            return all;
+        });
+    }
+
+    private List<MakersData> data(Session session, String ref, int first, int last) {
+        List<MakersData> all = new ArrayList<>();
+        for (Run run : Run.within(model.runs(session, ref, first, last), first, last)) {
+            all.addAll(Collections.nCopies(
+                    run.count(),
+                    new MakersData("", lots.label(session, run.state().lot()).orElse(""), "", new Measured(Map.of()))));
+        }
+        for (StoredRecord stored : new Parts(session).records(ref, first, last)) {
+            if (!ReadingRecords.refused(session, stored)) {
+                PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
+                all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)
+                        .replaceAll(plain -> new MakersData(
+                                open.serial(),
+                                open.lot().isEmpty() ? plain.lot() : open.lot(),
+                                open.certificate(),
+                                open.measured()));
+            }
+        }
+        return all;
+    }
+}

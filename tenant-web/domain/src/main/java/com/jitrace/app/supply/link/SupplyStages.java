@@ -1,0 +1,116 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.code.BatchRefs;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Takes a supply of the signed-in sender from one stage to the next. A refusal at any stage undoes the sale. */
+@ApplicationScoped
+class SupplyStages {
+    private final UnitOfWork unitOfWork;
+    private final BatchRefs refs;
+    private final LinkingItems linking;
+    private final ShippingStandIns shipping;
+    private final UndoingSupplies undoing;
+
+    @Inject
+    SupplyStages(
+            UnitOfWork unitOfWork,
+            BatchRefs refs,
+            LinkingItems linking,
+            ShippingStandIns shipping,
+            UndoingSupplies undoing) {
+        this.unitOfWork = unitOfWork;
+        this.refs = refs;
+        this.linking = linking;
+        this.shipping = shipping;
+        this.undoing = undoing;
+    }
+
+    /** False while it waits for the chain. */
+    boolean advance(SupplyShipment shipment, Party supplier) {
+        List<OutboxRow> awaited = unitOfWork.readDatabaseOf(
+                shipment.stage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
+                session -> shipment.awaitedRows().stream()
+                        .flatMap(id -> Stream.ofNullable(session.find(OutboxRow.class, id)))
+                        .filter(row -> row.state() != OutboxRow.State.FINAL)
+                        .toList());
+        if (awaited.stream().anyMatch(row -> row.state() != OutboxRow.State.REFUSED)) {
+            return false;
+        } else if (awaited.isEmpty()) {
+            nextStage(shipment, supplier).ifPresent(refusal -> undoing.fail(shipment, supplier, refusal::sentence));
+        } else {
+            undoing.fail(shipment, supplier, awaited.getFirst()::advice);
+        }
+        return true;
+    }
+
+    private Optional<Refusal> nextStage(SupplyShipment shipment, Party supplier) {
+        List<SupplyRows.SupplyLine> lines =
+                unitOfWork.inOwnDatabase(session -> new SupplyRows(session).linesOf(shipment));
+        List<Pairing> all = lines.stream().map(SupplyRows.SupplyLine::pairs).toList();
+        return switch (shipment.stage()) {
+            case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
+            case DRAWING ->
+                linking.link(supplier, all)
+                        .or(() -> reach(shipment, SupplyStage.ISSUING, linking.issues(supplier, all)));
+            case ISSUING -> register(shipment, all);
+            case REGISTERING -> takenBack(all).or(() -> shipping.ship(shipment, supplier, all));
+            case SHIPPING -> reach(shipment, SupplyStage.SHIPPED, List.of());
+            case SHIPPED, FAILED -> Optional.empty();
+        };
+    }
+
+    /** Until the items are linked, their sale can be corrected like any other. */
+    private Optional<Refusal> takenBack(List<Pairing> all) {
+        Pieces items = Pieces.ofItems(all.stream()
+                .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
+                .toList());
+        return unitOfWork
+                                .inOwnDatabase(session -> UndoingSupplies.stillSold(session, items))
+                                .count()
+                        == items.count()
+                ? Optional.empty()
+                : Optional.of(new Refusal("", "supply.taken-back"));
+    }
+
+    private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyRows.SupplyLine> lines) {
+        List<String> unused =
+                Stream.generate(refs::unusedRef).distinct().limit(lines.size()).toList();
+        return unitOfWork.inOwnDatabase(session -> {
+            SupplyRows rows = new SupplyRows(session);
+            if (rows.advance(shipment, SupplyStage.DRAWING, List.of())) {
+                IntStream.range(0, lines.size()).forEach(at -> rows.nameStandIns(lines.get(at), unused.get(at)));
+            }
+            return Optional.empty();
+        });
+    }
+
+    private Optional<Refusal> register(SupplyShipment shipment, List<Pairing> all) {
+        List<Long> rows = new ArrayList<>();
+        for (Pairing pairs : all) {
+            if (!rows.addAll(linking.register(pairs, shipment.where()))) {
+                return Optional.of(new Refusal("", "part.not-authorised-now"));
+            }
+        }
+        return reach(shipment, SupplyStage.REGISTERING, rows);
+    }
+
+    private Optional<Refusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
+        unitOfWork.inOwnDatabase(session -> new SupplyRows(session).advance(shipment, next, awaited));
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,97 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** Advances an organisation's open supplies, and ends the pairs of items that it has taken back. */
+@ApplicationScoped
+class SupplyWork implements BackgroundWork, Chore {
+    private static final long PAUSE_MILLIS_MIN = 150;
+    private static final long PAUSE_MILLIS_MAX = 15_000;
+
+    /** A supply that has waited long, such as for a signature, is looked at less often. */
+    private static final int AGE_PER_PAUSE = 20;
+
+    private final UnitOfWork unitOfWork;
+    private final SupplySenders senders;
+    private final SupplyStages stages;
+    private final LinkingItems linking;
+    private final WorkRunner runner;
+
+    @Inject
+    SupplyWork(
+            UnitOfWork unitOfWork,
+            SupplySenders senders,
+            SupplyStages stages,
+            LinkingItems linking,
+            WorkRunner runner) {
+        this.unitOfWork = unitOfWork;
+        this.senders = senders;
+        this.stages = stages;
+        this.linking = linking;
+        this.runner = runner;
+    }
+
+    @Override
+    public WorkKind kind() {
+        return WorkKind.SUPPLIES;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> new SupplyRows(session).hasWork() ? 0 : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId organisation) {
+        runner.wake(kind(), organisation);
+    }
+
+    @Override
+    public NextTurn takeTurn(Turn turn) {
+        boolean moved = false;
+        for (SupplyRows.SupplyLine line : read(turn, SupplyRows::toUnlink)) {
+            moved |= attempt(turn, () -> {
+                linking.unlink(senders.party(read(turn, rows -> rows.get(line.shipment()))), line);
+                return true;
+            });
+        }
+        List<SupplyShipment> open = read(turn, SupplyRows::open);
+        for (SupplyShipment one : open) {
+            moved |= (turn.hasTime() || !moved)
+                    && attempt(turn, () -> senders.runAs(one, () -> stages.advance(one, senders.party(one))));
+        }
+        if (moved || !read(turn, SupplyRows::hasWork)) {
+            return NextTurn.atOnceIf(moved);
+        }
+        long age = unitOfWork.now()
+                - open.stream().mapToLong(SupplyShipment::sentAt).max().orElse(0);
+        return NextTurn.after(Duration.ofMillis(Math.clamp(age / AGE_PER_PAUSE, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX)));
+    }
+
+    /** One customer's failing database must not hold up the supplies to others. */
+    private static boolean attempt(Turn turn, BooleanSupplier step) {
+        try {
+            return step.getAsBoolean();
+        } catch (RuntimeException e) {
+            turn.failed("a supply to a manufacturer", e);
+            return false;
+        }
+    }
+
+    private <T> T read(Turn turn, Function<SupplyRows, T> query) {
+        return unitOfWork.readDatabaseOf(turn.organisation(), session -> query.apply(new SupplyRows(session)));
+    }
+}

@@ -1,0 +1,165 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Returns supplied items to the stock of the signed-in sender, and leaves the end of their pairs to {@link SupplyWork}. */
+@ApplicationScoped
+class UndoingSupplies {
+    private final UnitOfWork unitOfWork;
+    private final SelectionResolver resolver;
+    private final Recording recording;
+    private final Outbox outbox;
+    private final Events events;
+    private final Organisations organisations;
+
+    @Inject
+    UndoingSupplies(
+            UnitOfWork unitOfWork,
+            SelectionResolver resolver,
+            Recording recording,
+            Outbox outbox,
+            Events events,
+            Organisations organisations) {
+        this.unitOfWork = unitOfWork;
+        this.resolver = resolver;
+        this.recording = recording;
+        this.outbox = outbox;
+        this.events = events;
+        this.organisations = organisations;
+    }
+
+    void fail(SupplyShipment shipment, Party supplier, Function<Texts, String> why) {
+        String customer = organisations.find(supplier.tenant()).orElseThrow().name();
+        List<SupplyRows.SupplyLine> lines =
+                unitOfWork.inOwnDatabase(session -> new SupplyRows(session).linesOf(shipment));
+        Pieces named = Pieces.ofItems(lines.stream()
+                .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
+                .toList());
+        List<BrandShare> sold = shares(unitOfWork.inOwnDatabase(session -> stillSold(
+                session,
+                shipment.stage() == SupplyShipment.SupplyStage.SELLING
+                        ? named.and(soldBy(session, shipment))
+                        : named)));
+        unitOfWork.inOwnDatabase(session -> {
+            SupplyRows rows = new SupplyRows(session);
+            if (rows.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
+                rows.storeFailure(shipment, why);
+                lines.forEach(line -> rows.takeBack(line, line.pairs().standInsOf(any -> true), false));
+                recordReturn(session, shipment, sold);
+                events.publish(session, new SupplyFailed(shipment.id(), customer, shipment.sentBy()));
+            }
+            return true;
+        });
+    }
+
+    /** The chain may have refused the sale because another had sold the same items, which must stand. */
+    private Pieces soldBy(Session session, SupplyShipment shipment) {
+        return Pieces.ofItems(shipment.awaitedRows().stream()
+                .flatMap(row -> outbox.certified(session, row).stream())
+                .flatMap(row -> row.statements().stream())
+                .flatMap(entry -> entry instanceof Sell sale && sale.goods() instanceof Goods.Loose loose
+                        ? loose.items().stream()
+                        : Stream.empty())
+                .toList());
+    }
+
+    static Pieces stillSold(Session session, Pieces items) {
+        return inState(session, items, state -> state.status().equals(ItemState.SOLD));
+    }
+
+    /** For those of these stand-ins that are in the sender's stock again; repeatable. */
+    void takeBack(SupplyShipment shipment, SupplyRows.SupplyLine line, Pieces standIns, boolean cameBack) {
+        Pairing pairs = line.pairs();
+        BitSet back = unitOfWork
+                .inOwnDatabase(session -> inState(
+                        session,
+                        standIns,
+                        state -> state.custodian().equals(shipment.party())
+                                && state.addressee().isEmpty()))
+                .indices(pairs.standInRef());
+        back.andNot(pairs.takenBack());
+        if (!back.isEmpty()) {
+            List<BrandShare> sold = shares(unitOfWork.inOwnDatabase(
+                    session -> stillSold(session, Pieces.of(pairs.ref(), pairs.originalsOf(back)))));
+            unitOfWork.inOwnDatabase(session -> {
+                new SupplyRows(session).takeBack(line, back, cameBack);
+                recordReturn(session, shipment, sold);
+                return true;
+            });
+        }
+    }
+
+    private static Pieces inState(Session session, Pieces items, Predicate<ItemState> wanted) {
+        RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+        runs.preload(items.items());
+        return Pieces.of(items.stretches().stream()
+                .flatMap(some -> runs.within(some.ref(), some.span()).stream()
+                        .filter(run -> wanted.test(run.state()))
+                        .map(run -> new Pieces.Stretch(some.ref(), run.span())))
+                .toList());
+    }
+
+    private List<BrandShare> shares(Pieces items) {
+        return items.items().stream()
+                .flatMap(some -> resolver
+                        .withoutUnits(unitOfWork.user().organisation(), new Selection.Range(some.batch(), 0, 0))
+                        .shares()
+                        .getFirst()
+                        .with(List.of(some))
+                        .stream())
+                .toList();
+    }
+
+    /** If the chain refuses it, the outbox tells the sender. */
+    private void recordReturn(Session session, SupplyShipment shipment, List<BrandShare> sold) {
+        recording.write(
+                session,
+                unitOfWork.user(),
+                recording.now(Act.RETURN, Optional.of(shipment.where())),
+                sold,
+                (share, details) -> List.of(new Return(share.goods(), details)));
+    }
+
+    @Produces
+    static Subscriber notifier(Notifying notifying) {
+        return new Notifier("supply-notifications", notifying)
+                .on(
+                        SupplyFailed.TYPE,
+                        SupplyFailed.class,
+                        failed -> Addressees.person(failed.sentBy())
+                                .get("supply.failed", failed.customerName(), "/console/despatches.xhtml"));
+    }
+}

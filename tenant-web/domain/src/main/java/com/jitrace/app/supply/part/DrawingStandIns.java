@@ -1,0 +1,131 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.RolledBack;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+
+/** Issues and cancels the unprinted items that stand in, in a manufacturer's records, for supplied items of another brand. */
+@ApplicationScoped
+public class DrawingStandIns {
+    private final UnitOfWork unitOfWork;
+    private final ApprovedSources sources;
+    private final Allotments allotments;
+    private final AdoptingLabels adopting;
+    private final Catalogue catalogue;
+    private final Outbox outbox;
+
+    @Inject
+    DrawingStandIns(
+            UnitOfWork unitOfWork,
+            ApprovedSources sources,
+            Allotments allotments,
+            AdoptingLabels adopting,
+            Catalogue catalogue,
+            Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.sources = sources;
+        this.allotments = allotments;
+        this.adopting = adopting;
+        this.catalogue = catalogue;
+        this.outbox = outbox;
+    }
+
+    /**
+     * Draws all batches or none; repeatable.
+     *
+     * @param alongside runs once, in the manufacturer's transaction
+     */
+    public Optional<Refusal> draw(
+            Party supplier, List<AdoptingLabels.ForeignLabels> batches, Consumer<Session> alongside) {
+        Map<String, SignedIn> issuers = new HashMap<>();
+        batches.forEach(
+                one -> sources.issuer(supplier, one.gtin()).ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
+        adopting.prepare(supplier.tenant());
+        try {
+            return unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
+                allotments.lock(session);
+                if (session.find(Draw.class, batches.getFirst().ref()) == null) {
+                    batches.forEach(one -> draw(session, supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
+                    alongside.accept(session);
+                }
+                return Optional.empty();
+            });
+        } catch (RolledBack e) {
+            return e.refusals().stream().findFirst();
+        }
+    }
+
+    private void draw(
+            Session session, Party supplier, AdoptingLabels.ForeignLabels labels, Optional<SignedIn> granter) {
+        sources.refusal(session, supplier, labels.gtin(), labels.texts().size()).ifPresent(refusal -> {
+            throw new RolledBack(List.of(refusal));
+        });
+        SignedIn issuer = granter.orElseThrow(() -> new RolledBack(List.of(new Refusal("", "supply.grant-again"))));
+        Allotment allotment =
+                allotments.withSource(session, supplier.id(), labels.gtin()).orElseThrow();
+        adopting.adopt(
+                        session,
+                        issuer,
+                        catalogue.find(session, allotment.productId()).orElseThrow(),
+                        supplier.id(),
+                        labels)
+                .ifPresent(fault -> {
+                    throw new RolledBack(List.of(new Refusal("", fault.why().key())
+                            .withArguments(fault.why().arguments().toArray())));
+                });
+        session.persist(new Draw(
+                        labels.ref(),
+                        allotment.id(),
+                        labels.texts().size(),
+                        unitOfWork.user().accountId(),
+                        unitOfWork.now())
+                .standingInFor(labels.gtin()));
+        session.flush();
+    }
+
+    /** The rows of the manufacturer's outbox that issue these batches. */
+    public List<Long> issues(Party supplier, List<String> refs) {
+        return unitOfWork.readDatabaseOf(
+                supplier.tenant(),
+                session -> refs.stream()
+                        .map(ref -> session.find(CodeBatch.class, ref).outboxId())
+                        .toList());
+    }
+
+    /** Repeatable; does nothing for a batch that was never issued. */
+    public void cancel(Party supplier, String ref, BitSet standIns) {
+        unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
+            allotments.lock(session);
+            Pieces open = Pieces.of(ref, adopting.forget(session, supplier.tenant(), ref, standIns));
+            Optional.ofNullable(session.find(CertifiedBatch.class, ref))
+                    .ifPresent(batch -> ItemLists.portions(open.items())
+                            .forEach(some -> outbox.addAgain(
+                                    session,
+                                    supplier.tenant(),
+                                    batch.brand(),
+                                    new Cancel(new Goods.Loose(some), Details.none()))));
+            return true;
+        });
+    }
+}

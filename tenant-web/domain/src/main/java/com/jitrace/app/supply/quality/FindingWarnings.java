@@ -1,0 +1,133 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.trace.WhereUsed;
+import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the items that a brand's notices, recalls and holds concern now, with all that contain them. Call it outside transactions. */
+@ApplicationScoped
+class FindingWarnings {
+    private final Databases databases;
+    private final ReadModel model;
+    private final WhereUsed whereUsed;
+
+    @Inject
+    FindingWarnings(Databases databases, ReadModel model, WhereUsed whereUsed) {
+        this.databases = databases;
+        this.model = model;
+        this.whereUsed = whereUsed;
+    }
+
+    /** Holds come last, with only the items that no other warning has. */
+    List<Warning> all(OrganisationId brand) {
+        List<Warning> all = new ArrayList<>();
+        for (QualityNotice notice : databases.of(brand, session -> new Register(session).warningCustomers())) {
+            String words =
+                    notice.customerWords().isEmpty() ? StandardWords.CRITICAL_FAULT.stored() : notice.customerWords();
+            all.add(new Warning(notice.id(), fault(words, notice.finding().severity()), ofNotice(brand, notice)));
+        }
+        databases.of(brand, model::recallsInForce).stream()
+                .map(RecallFlag::doc)
+                .distinct()
+                .forEach(document -> all.add(new Warning(
+                        "recall " + document,
+                        fault(StandardWords.RECALLED.stored(), Severity.CRITICAL),
+                        ofRecalls(brand, flag -> flag.doc().equals(document)))));
+        all.add(new Warning(
+                "holds",
+                fault(StandardWords.HELD.stored(), Severity.MAJOR),
+                ofHolds(brand, Holds::allInForce).without(Warning.itemsOf(all))));
+        return all;
+    }
+
+    private static FaultDescription fault(String words, Severity severity) {
+        return new FaultDescription(
+                words,
+                (severity == Severity.CRITICAL ? StandardWords.STOP_USING : StandardWords.ASK_SUPPLIER).stored(),
+                severity);
+    }
+
+    Pieces ofNotice(OrganisationId brand, QualityNotice notice) {
+        return affected(
+                brand,
+                databases.of(brand, session -> new Register(session).pieces(notice)),
+                Stream.of(notice.lot()).filter(lot -> !lot.isEmpty()));
+    }
+
+    /** Those of the brands for which it works have no items here. */
+    Pieces ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
+        Pieces items = databases.of(
+                brand,
+                session -> RecallCoverage.read(model, session, wanted).stream()
+                        .flatMap(recall -> recall.items().entrySet().stream())
+                        .filter(batch -> model.batch(session, batch.getKey()).isPresent())
+                        .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
+                        .reduce(Pieces.NONE, Pieces::or));
+        return affected(
+                brand,
+                items,
+                databases.of(brand, model::recallsInForce).stream()
+                        .filter(wanted)
+                        .map(RecallFlag::target)
+                        .filter(one -> one.scope().equals("lot"))
+                        .map(RecallFlag.Target::target));
+    }
+
+    Pieces ofHolds(OrganisationId brand, Function<Holds, List<PartHold.Target>> which) {
+        List<PartHold.Target> targets = databases.of(brand, session -> which.apply(new Holds(session)));
+        // a hold can name any numbers
+        Pieces items = databases.of(
+                brand,
+                session -> Pieces.of(targets.stream()
+                        .filter(one -> one.scope().equals(PartHold.ITEMS))
+                        .flatMap(one -> model
+                                .batch(session, one.target())
+                                .flatMap(batch ->
+                                        new Run.Span(0, batch.count() - 1).and(new Run.Span(one.first(), one.last())))
+                                .map(span -> new Pieces.Stretch(one.target(), span))
+                                .stream())
+                        .toList()));
+        return affected(
+                brand,
+                items,
+                targets.stream().filter(one -> one.scope().equals(PartHold.LOT)).map(PartHold.Target::target));
+    }
+
+    /** A lot counts with the items that it has now, and with its pieces without codes. */
+    private Pieces affected(OrganisationId brand, Pieces items, Stream<String> lots) {
+        Stream<Origin> ofLots = lots.distinct()
+                .flatMap(lot -> databases
+                        .of(
+                                brand,
+                                session -> new Genealogy(session)
+                                        .lot(lot)
+                                        .map(own -> new Origin(
+                                                "",
+                                                lot,
+                                                model.madeIn(session, lot).stream()
+                                                        .map(row -> new Origin.Stretch(
+                                                                row.ref(),
+                                                                row.run().span()))
+                                                        .toList())))
+                        .stream());
+        Pieces found = ofLots.map(origin -> whereUsed.affected(brand, origin)).reduce(Pieces.NONE, Pieces::or);
+        return found.or(whereUsed.affected(brand, Origin.of(items.without(found))));
+    }
+}

@@ -1,0 +1,153 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinksChanged;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.sync.projection.Projector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Brings each manufacturer that has a brand's items up to date with the brand's warnings about them. It compares whole states, so a repeated or late event
+ * does no harm. The customer's own events take a warning to the next tier; companies can form a circle, but items cannot.
+ */
+@ApplicationScoped
+class PassingWarnings implements Subscriber {
+    private static final Logger LOG = Logger.getLogger(PassingWarnings.class.getName());
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Projector projector;
+    private final FindingWarnings finding;
+    private final ReceivingWarnings receiving;
+    private final Notifying notifying;
+
+    @Inject
+    PassingWarnings(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Projector projector,
+            FindingWarnings finding,
+            ReceivingWarnings receiving,
+            Notifying notifying) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.projector = projector;
+        this.finding = finding;
+        this.receiving = receiving;
+        this.notifying = notifying;
+    }
+
+    @Override
+    public String name() {
+        return "customer-warnings";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(
+                NoticeReceived.TYPE,
+                NoticeChanged.TYPE,
+                HoldChanged.TYPE,
+                SupplyLinksChanged.TYPE,
+                "entry.recall",
+                "entry.lift",
+                "entry.disassemble");
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        List<String> parties = unitOfWork.readDatabaseOf(brand, session -> new SupplyLinks(session).parties());
+        if (parties.isEmpty()) {
+            return Result.DONE;
+        }
+        // a read model that is being rebuilt would end warnings that stand
+        projector.follow(brand);
+        List<Warning> warnings = finding.all(brand);
+        Result result = Result.DONE;
+        for (String party : parties) {
+            try {
+                organisations
+                        .partyById(party)
+                        .filter(supplier -> !organisations.hasEnded(supplier.tenant()))
+                        .ifPresent(supplier -> pass(brand, supplier, warnings));
+            } catch (RuntimeException e) {
+                LOG.log(Level.WARNING, "the customer of party " + party + " did not get its warnings; will retry", e);
+                result = Result.TRY_LATER;
+            }
+        }
+        return result;
+    }
+
+    private void pass(OrganisationId brand, Party supplier, List<Warning> warnings) {
+        List<Pairing> links = unitOfWork.readDatabaseOf(
+                brand,
+                session -> new SupplyLinks(session)
+                        .issuedTo(supplier.id(), Warning.itemsOf(warnings).refs()));
+        List<Warning> theirs = warnings.stream()
+                .map(one -> one.about(standIns(links, one.items())))
+                .filter(one -> !one.items().isEmpty())
+                .toList();
+        receiving.replace(brand, supplier, theirs);
+        if (supplier.organisation().equals(brand)) {
+            theirs.forEach(one -> unitOfWork.inDatabaseOf(brand, session -> noteDelivery(session, supplier, one)));
+        } else {
+            theirs.forEach(one -> tellDistributor(brand, supplier, one));
+        }
+    }
+
+    private static Pieces standIns(List<Pairing> links, Pieces items) {
+        Map<String, BitSet> byRef = items.refs().stream().collect(Collectors.toMap(ref -> ref, items::indices));
+        return Pieces.of(links.stream()
+                .flatMap(pairs -> Stream.ofNullable(byRef.get(pairs.ref()))
+                        .flatMap(warned ->
+                                Pieces.of(pairs.standInRef(), pairs.standInsOf(warned::get)).stretches().stream()))
+                .toList());
+    }
+
+    private boolean noteDelivery(Session session, Party supplier, Warning warning) {
+        Register register = new Register(session);
+        register.find(warning.cause())
+                .filter(notice -> register.tellings(notice).stream()
+                        .noneMatch(one -> one.party().equals(supplier.id())))
+                .ifPresent(notice -> {
+                    NoticeDelivery delivery =
+                            new NoticeDelivery(unitOfWork.newId(), notice.id(), supplier.tenant(), supplier.id());
+                    delivery.told(unitOfWork.now());
+                    session.persist(delivery);
+                });
+        return true;
+    }
+
+    /** Once for each warning and customer. The maker does not learn who its distributor's customers are. */
+    private void tellDistributor(OrganisationId brand, Party supplier, Warning warning) {
+        String names = Stream.of(brand, supplier.tenant())
+                .map(id -> organisations.find(id).orElseThrow().name())
+                .collect(Collectors.joining(" → "));
+        notifying.roles(
+                supplier.organisation(),
+                Set.of(Role.DISTRIBUTOR, Role.SUPPLIER),
+                new StoredEvent(0, name(), brand.value() + supplier.id() + warning.cause(), 0, ""),
+                new NewNotification("quality.passed-through", names, "/console/home.xhtml"));
+    }
+}

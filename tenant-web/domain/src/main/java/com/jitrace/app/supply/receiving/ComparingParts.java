@@ -1,0 +1,101 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.specification.Measured;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells a clerk what the part behind a code should look like, so that a label on another part is noticed. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class ComparingParts {
+    /**
+     * A text that is not on record is "".
+     *
+     * @param picture its path on this site
+     * @param values like "length 10.2 mm"
+     */
+    public record PartOnRecord(String picture, String maker, String serial, String lot, List<String> values) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final CodeLookup codeLookup;
+    private final Catalogue catalogue;
+    private final Partners partners;
+
+    @Inject
+    ComparingParts(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            CodeLookup codeLookup,
+            Catalogue catalogue,
+            Partners partners) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.codeLookup = codeLookup;
+        this.catalogue = catalogue;
+        this.partners = partners;
+    }
+
+    /** Empty unless the scan names one part. Goods under their maker's codes have its name and picture. */
+    public Optional<PartOnRecord> of(GateScan scan) {
+        OrganisationId self = unitOfWork.user().organisation();
+        return scan.item().map(item -> {
+            Optional<IssuedItem> foreign = LabelText.code(scan.seen())
+                    .flatMap(codeLookup::locate)
+                    .filter(label -> !label.brand().equals(self));
+            String picture = foreign.flatMap(label -> picture(label.brand(), label.productId(), label.ref()))
+                    .or(() -> picture(self, item.product(), item.ref()))
+                    .orElse("");
+            Optional<String> maker =
+                    foreign.flatMap(label -> organisations.find(label.brand())).map(Organisation::name);
+            return unitOfWork.readDatabaseOf(
+                    self,
+                    session -> new Parts(session)
+                            .records(item.ref(), item.index()).stream()
+                                    .filter(stored -> !ReadingRecords.refused(session, stored))
+                                    .findFirst()
+                                    .map(stored -> new PartOnRecord(
+                                            picture,
+                                            maker.or(() -> partners.name(session, stored.authorParty()))
+                                                    .orElse(""),
+                                            stored.serial(),
+                                            stored.lot(),
+                                            values(new Parts(session)
+                                                    .read(stored)
+                                                    .record()
+                                                    .measured())))
+                                    .orElse(new PartOnRecord(picture, maker.orElse(""), "", "", List.of())));
+        });
+    }
+
+    private Optional<String> picture(OrganisationId brand, String product, String ref) {
+        return catalogue
+                .find(brand, product)
+                .flatMap(found -> found.sheet().pictures().stream().findFirst())
+                .map(hash -> "/media/" + ref + "/" + hash + ".jpg");
+    }
+
+    private static List<String> values(Measured measured) {
+        return measured.names().stream()
+                .map(name -> {
+                    Measured.Value value = measured.value(name).orElseThrow();
+                    return GateScan.shown(name, value.text(), value.unit());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,103 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.GivingNotices;
+import com.jitrace.app.supply.quality.Severity;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Makes, supplies and builds in the goods of the demo's tiers, for the signed-in administrator. */
+@ApplicationScoped
+class DemoTierGoods {
+    /** The first two items of each batch. */
+    private static final String FIRST_LOT = "L-101";
+
+    private static final int ITEMS = 6;
+    private static final int SUPPLIED = 3;
+    private static final PlaceInput WORKS = new PlaceInput("DE-SN", "Dresden");
+
+    private final OrderingCodes ordering;
+    private final RecordingMovements movements;
+    private final AssemblingItems assembling;
+    private final GivingNotices notices;
+    private final Organisations organisations;
+
+    @Inject
+    DemoTierGoods(
+            OrderingCodes ordering,
+            RecordingMovements movements,
+            AssemblingItems assembling,
+            GivingNotices notices,
+            Organisations organisations) {
+        this.organisations = organisations;
+        this.notices = notices;
+        this.ordering = ordering;
+        this.movements = movements;
+        this.assembling = assembling;
+    }
+
+    /** Returns their batch. */
+    String release(OrganisationId brand, Product product, DemoJourney.ChainWait done) {
+        String ref = DemoJourney.order(ordering, brand, product.id(), ITEMS, done);
+        DemoJourney.move(
+                brand,
+                movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), FIRST_LOT, Optional.of(WORKS))),
+                done);
+        DemoJourney.move(
+                brand,
+                movements.record(new ReleaseGoods(new Selection.Range(ref, 2, ITEMS - 1), "L-102", Optional.of(WORKS))),
+                done);
+        return ref;
+    }
+
+    Recorded supply(List<String> codes, OrganisationId customer) {
+        return movements.record(new ShipGoods(
+                new Selection.Codes(codes.subList(0, SUPPLIED)),
+                organisations.brandParty(customer),
+                Optional.of(WORKS)));
+    }
+
+    void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
+        ReceiveGoods receipt = new ReceiveGoods(new Selection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
+        done.until(() -> movements.check(receipt).isEmpty());
+        DemoJourney.move(brand, movements.record(receipt), done);
+        IntStream.range(0, SUPPLIED)
+                .mapToObj(at -> assembling.assemble(
+                        new AssemblingItems.Scanned(items.get(at), List.of(parts.get(at)), List.of()),
+                        true,
+                        Optional.of(WORKS)))
+                .toList()
+                .forEach(recorded -> DemoJourney.move(brand, recorded, done));
+    }
+
+    Recorded sell(String code) {
+        return movements.record(new SellGoods(new Selection.Codes(List.of(code)), WORKS));
+    }
+
+    GivingNotices.Given reportFirstLot() {
+        GivingNotices.Outcome outcome = notices.give(
+                FIRST_LOT,
+                new FaultDescription(
+                        "Cells of this lot can overheat while charging.", "Stop using them.", Severity.CRITICAL));
+        if (outcome instanceof GivingNotices.Given given) {
+            return given;
+        }
+        throw new IllegalStateException("the demo's notice was not given: " + outcome);
+    }
+}

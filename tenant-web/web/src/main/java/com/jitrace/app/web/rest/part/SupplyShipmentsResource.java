@@ -1,0 +1,58 @@
+package com.jitrace.app.web.rest.part;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.link.ListingSupplies;
+import com.jitrace.app.supply.link.SupplyShipment;
+import com.jitrace.app.web.rest.Slice;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The shipments that went to manufacturers under the makers' codes. */
+@Path("supply-shipments")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
+public class SupplyShipmentsResource {
+    public record SupplyShipmentRow(
+            String id,
+            @Schema(description = "Its name") String manufacturer,
+            int items,
+            @Schema(description = "Its number, or empty") String despatch,
+
+            @Schema(description = "It ends as SHIPPED, or as FAILED with the goods back in stock")
+            SupplyShipment.SupplyStage stage,
+
+            @Schema(description = "With FAILED: why") String failure,
+            @Schema(description = "Milliseconds since 1970") long at) {
+        static SupplyShipmentRow of(ListingSupplies.ListedSupply listed) {
+            SupplyShipment one = listed.shipment();
+            return new SupplyShipmentRow(
+                    one.id(),
+                    listed.customer(),
+                    one.itemCount(),
+                    one.despatchNumber(),
+                    one.stage(),
+                    one.failure(),
+                    one.sentAt());
+        }
+    }
+
+    @Inject
+    private ListingSupplies listing;
+
+    @GET
+    @Operation(operationId = "listSupplyShipments", summary = "List shipments under the maker's codes, newest first")
+    @APIResponseSchema(value = SupplyShipmentRow[].class, responseCode = "200")
+    public Response all(@BeanParam Slice slice) {
+        return slice.list(ListingSupplies.ROWS_MAX, listing::list, SupplyShipmentRow::of);
+    }
+}

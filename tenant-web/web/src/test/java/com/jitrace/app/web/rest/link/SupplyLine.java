@@ -1,0 +1,169 @@
+package com.jitrace.app.web.rest.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A customer's part number, which a supplier delivers under the maker's codes.
+ *
+ * @param party the supplier's at the customer
+ */
+record SupplyLine(ApiClient sender, TestBrand customer, String party, String part) {
+    static final String REGION = "DE-SN";
+
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    static SupplyLine approve(TestBrand maker, String gtin, TestBrand customer) {
+        return approve(maker.organisation, maker.admin, gtin, customer);
+    }
+
+    static SupplyLine approve(TestOrganisation supplier, ApiClient sender, String gtin, TestBrand customer) {
+        if (APPLICATION
+                .the(Organisations.class)
+                .findParty(supplier.id(), customer.organisation.id())
+                .isEmpty()) {
+            admit(customer, supplier, "SUPPLIER");
+        }
+        SupplyLine line = new SupplyLine(
+                sender, customer, supplier.party(customer.organisation), customer.product("Bought part"));
+        customer.admin
+                .post("parts/" + line.part, Body.of("tracing", "PIECE").and("characteristics", List.of()))
+                .expect(200);
+        line.grant(100_000, gtin).expect(200);
+        return line;
+    }
+
+    /** Returns the partner's party. */
+    static String admit(TestBrand brand, TestOrganisation partner, String preset) {
+        return brand.admin
+                .record(
+                        "tiers",
+                        Body.of("preset", preset)
+                                .and("places", List.of("*"))
+                                .and("organisation", partner.id().value()))
+                .getString("party");
+    }
+
+    Reply grant(int codes, String... gtins) {
+        return customer.admin.post(
+                "allotments",
+                Body.of("party", party).and("product", part).and("codes", codes).and("sources", List.of(gtins)));
+    }
+
+    Reply send(Body goods) {
+        return sender.post("shipments", goods.and("to", customer.party).in(REGION));
+    }
+
+    void ship(Body goods) {
+        sender.certified(send(goods));
+        assertThat(newest().getString("stage")).as(() -> newest().toString()).isEqualTo("SHIPPED");
+    }
+
+    JsonObject newest() {
+        return sender.list("supply-shipments").getFirst();
+    }
+
+    /** For a part number without a gate. */
+    void deliver(List<String> codes) {
+        ship(Body.of("codes", codes));
+        customer.admin.record("receipts", Body.of("codes", codes));
+    }
+
+    /** Released items of a new product of the customer, which has one such part. */
+    Batch wholes(int count) {
+        Batch items = customer.released(customer.product("Whole"), count);
+        customer.admin
+                .post(
+                        "assemblies/bills/" + items.product(),
+                        Body.of(
+                                "lines",
+                                List.of(Body.of("part", part)
+                                        .and("quantity", 1)
+                                        .and("tracing", "PIECE")
+                                        .and("shown", true))))
+                .expect(201);
+        return items;
+    }
+
+    void buildIn(String code, String whole) {
+        customer.admin.record("assemblies", Body.of("item", whole).and("parts", List.of(code)));
+    }
+
+    /** The item that the customer has for this label, like 7F3KQ/12. */
+    String standIn(String code) {
+        CodeLookup lookup = APPLICATION.the(CodeLookup.class);
+        IssuedItem item = lookup.read(customer.organisation.id(), code)
+                .flatMap(lookup::locate)
+                .orElseThrow();
+        assertThat(item.productId()).isEqualTo(part);
+        return item.ref() + "/" + item.index();
+    }
+
+    /** The customer's notices that stand about this part number. */
+    List<JsonObject> warnings() {
+        return customer.admin.list("quality-notices").stream()
+                .filter(one -> one.getString("from").equals(party))
+                .map(one -> customer.admin.read("quality-notices/" + one.getString("id")))
+                .filter(one -> one.getJsonNumber("endedAt").longValue() == 0
+                        && itemsOf(one).findAny().isPresent())
+                .toList();
+    }
+
+    Set<String> warned() {
+        return warnings().stream().flatMap(this::itemsOf).collect(Collectors.toSet());
+    }
+
+    Set<String> held() {
+        return customer.admin.list("holds").stream()
+                .flatMap(hold ->
+                        each(new ItemNumbers(hold.getString("target"), hold.getInt("first"), hold.getInt("last"))))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<String> itemsOf(JsonObject notice) {
+        return notice.getJsonArray("items").getValuesAs(JsonString::getString).stream()
+                .flatMap(name -> each(ItemNumbers.read(name).orElseThrow()));
+    }
+
+    private Stream<String> each(ItemNumbers items) {
+        return APPLICATION
+                .the(CodeLookup.class)
+                .findBatch(items.ref())
+                .filter(batch -> batch.productId().equals(part))
+                .stream()
+                .flatMap(batch -> IntStream.rangeClosed(items.first(), items.last())
+                        .mapToObj(index -> items.ref() + "/" + index));
+    }
+
+    /** Returns the path of a new notice. */
+    static String notice(ApiClient author, String of, String severity) {
+        return "quality-notices/"
+                + author.post(
+                                "quality-notices",
+                                Body.of("of", of)
+                                        .and("words", "Internal words")
+                                        .and("remedy", "Stop")
+                                        .and("severity", severity))
+                        .expect(201)
+                        .object()
+                        .getString("id");
+    }
+}

@@ -1,0 +1,276 @@
+package com.jitrace.app.web.rest.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.testing.Crash;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.rules.TestSeed;
+import com.jitrace.rules.TestSize;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Seeded lives of three to five tiers among four brands, beside a model in which a warning is about all that contains its item. */
+@Tag("deep-app")
+class TierLivesIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final int LIVES = TestSize.of("tiers.lives", 30, 3);
+    private static final int STEPS = 30;
+    private static final int ITEMS = 3;
+    private static final Set<String> CRASHING =
+            Set.of("SupplyWork.takeTurn", "PassingWarnings.handle", "ReturnedSupplies.handle");
+
+    private final List<TestBrand> brands =
+            Stream.of("North", "East", "South", "West").map(TestBrand::fresh).toList();
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    /** @param lines to the next tier, and to a customer that builds nothing */
+    private record Tier(TestBrand maker, Batch batch, List<SupplyLine> lines, List<Thing> things) {}
+
+    private static final class Thing {
+        final Tier tier;
+        final int index;
+        Optional<SupplyLine> suppliedBy = Optional.empty();
+        Optional<Thing> part = Optional.empty();
+        Optional<String> notice = Optional.empty();
+        boolean builtIn;
+        boolean recalled;
+
+        Thing(Tier tier, int index) {
+            this.tier = tier;
+            this.index = index;
+        }
+
+        String code() {
+            return tier.batch().code(index);
+        }
+
+        boolean hasBadPart() {
+            return part.filter(Thing::isBad).isPresent();
+        }
+
+        boolean isBad() {
+            return notice.isPresent() || recalled || hasBadPart();
+        }
+    }
+
+    @Test
+    void eachCompanyIsWarnedOfExactlyItsAffectedItems() throws Exception {
+        for (int life = 0; life < LIVES; life++) {
+            new Life(TestSeed.or(1) + life).live();
+        }
+        System.out.println("steps of " + LIVES + " lives: " + counts);
+        assertThat(counts).containsKeys("supply", "build", "notice", "all-clear", "send back", "crash");
+    }
+
+    private final class Life {
+        private final long seed;
+        private final RandomGenerator random;
+        private final List<Tier> tiers = new ArrayList<>();
+        private final List<String> story = new ArrayList<>();
+
+        /** The first three brands take turns, so four tiers form a circle. */
+        Life(long seed) {
+            this.seed = seed;
+            this.random = new SplittableRandom(seed);
+            for (int at = 0; at < 2 + Math.floorMod(seed, 3); at++) {
+                TestBrand maker = brands.get(at % 3);
+                Batch batch = at == 0
+                        ? maker.released(maker.product("Cell"), ITEMS)
+                        : tiers.getLast().lines().getFirst().wholes(ITEMS);
+                Tier tier = new Tier(
+                        maker,
+                        batch,
+                        Stream.of(brands.get((at + 1) % 3), brands.getLast())
+                                .map(customer -> SupplyLine.approve(maker, batch.gtin(), customer))
+                                .toList(),
+                        new ArrayList<>());
+                IntStream.range(0, ITEMS).forEach(index -> tier.things().add(new Thing(tier, index)));
+                tiers.add(tier);
+            }
+        }
+
+        /** One item goes through all tiers first, which chance alone seldom does. */
+        void live() throws Exception {
+            for (Tier tier : tiers) {
+                build(tier.things().getLast());
+                supply(tier.things().subList(1, ITEMS), tier.lines().getFirst());
+            }
+            for (int step = 0; step < STEPS; step++) {
+                Thing thing = step < 2
+                        ? tiers.getFirst().things().getLast()
+                        : any(any(tiers).things());
+                switch (step < 2 ? 0 : random.nextInt(7)) {
+                    case 0, 1 -> noticeOrAllClear(thing);
+                    case 2 -> recallOrLift(thing);
+                    case 3 -> build(thing);
+                    default -> supplyOrSendBack(thing);
+                }
+                compare();
+            }
+        }
+
+        private <T> T any(List<T> all) {
+            return all.get(random.nextInt(all.size()));
+        }
+
+        private void note(String what, Thing thing) {
+            story.add(what + " " + tiers.indexOf(thing.tier) + "/" + thing.index);
+            counts.merge(what, 1, Integer::sum);
+        }
+
+        private void supplyOrSendBack(Thing thing) throws Exception {
+            if (thing.suppliedBy.isPresent() && !thing.builtIn) {
+                note("send back", thing);
+                SupplyLine line = thing.suppliedBy.get();
+                line.customer()
+                        .admin
+                        .record("shipments", Body.codes(thing.code()).and("to", line.party()));
+                perhapsCrashing(
+                        30,
+                        () -> line.sender()
+                                .post("receipts", Body.codes(thing.code()))
+                                .expect(202));
+                thing.suppliedBy = Optional.empty();
+                assertThat(thing.tier.batch().acts(thing.index)).as(this::told).endsWith("return");
+            } else if (thing.suppliedBy.isEmpty() && !thing.recalled) {
+                if (thing.hasBadPart()) {
+                    assertThat(any(thing.tier.lines())
+                                    .send(Body.codes(thing.code()))
+                                    .faults())
+                            .containsExactly("capture.blocked-parts");
+                } else {
+                    supply(List.of(thing), any(thing.tier.lines()));
+                }
+            }
+        }
+
+        private void supply(List<Thing> things, SupplyLine line) throws Exception {
+            note("supply", things.getFirst());
+            Body codes = Body.of("codes", things.stream().map(Thing::code).toList());
+            perhapsCrashing(70, () -> line.send(codes).expect(202));
+            ApiClient customer = line.customer().admin;
+            customer.record("receipts", codes);
+            things.forEach(thing -> thing.suppliedBy = Optional.of(line));
+            customer.list("holds").stream()
+                    .filter(hold -> hold.getString("reason").equals(StandardWords.SENT_BACK_BEFORE.stored()))
+                    .forEach(hold -> customer.post("holds/" + hold.getString("id") + "/lifts", Body.EMPTY)
+                            .expect(204));
+        }
+
+        /** An item that has a part gets another. Its maker can also repair it after the supply. */
+        private void build(Thing whole) {
+            int at = tiers.indexOf(whole.tier);
+            if (at == 0 || whole.recalled) {
+                return;
+            }
+            SupplyLine line = tiers.get(at - 1).lines().getFirst();
+            tiers.get(at - 1).things().reversed().stream()
+                    .filter(one -> one.suppliedBy.equals(Optional.of(line)) && !one.builtIn && !one.isBad())
+                    .findFirst()
+                    .ifPresent(spare -> {
+                        note(whole.part.isPresent() ? "swap" : "build", whole);
+                        whole.part.ifPresent(old -> {
+                            line.customer()
+                                    .admin
+                                    .record(
+                                            "assemblies/removals",
+                                            Body.of("item", whole.code()).and("parts", List.of(old.code())));
+                            old.builtIn = false;
+                        });
+                        line.buildIn(spare.code(), whole.code());
+                        whole.part = Optional.of(spare);
+                        spare.builtIn = true;
+                    });
+        }
+
+        private void noticeOrAllClear(Thing thing) throws Exception {
+            ApiClient maker = thing.tier.maker().admin;
+            Optional<String> given = thing.notice;
+            note(given.isEmpty() ? "notice" : "all-clear", thing);
+            perhapsCrashing(
+                    60,
+                    () -> given.ifPresentOrElse(
+                            path -> maker.post(path + "/all-clears", Body.EMPTY).expect(204),
+                            () -> SupplyLine.notice(maker, thing.code(), "CRITICAL")));
+            thing.notice = given.isPresent()
+                    ? Optional.empty()
+                    : maker.list("quality-notices").stream()
+                            .filter(one -> one.getString("of").equals(thing.code()))
+                            .findFirst()
+                            .map(one -> "quality-notices/" + one.getString("id"));
+        }
+
+        private void recallOrLift(Thing thing) {
+            note(thing.recalled ? "lift" : "recall", thing);
+            Body item = thing.tier.batch().items(thing.index, thing.index);
+            thing.tier
+                    .maker()
+                    .approved(
+                            thing.recalled ? "recalls/lifts" : "recalls",
+                            thing.recalled ? item : item.and("reason", "Burns").and("remedy", "Return it"));
+            thing.recalled = !thing.recalled;
+        }
+
+        /** The request itself is answered; the process dies at some commit of the work after it. */
+        private void perhapsCrashing(int places, Runnable request) throws Exception {
+            Crash crash = new Crash(random.nextInt(3) == 0 ? random.nextInt(places) : Integer.MAX_VALUE, CRASHING);
+            try {
+                crash.during(() -> {
+                    request.run();
+                    APPLICATION.settleAndPublish();
+                    return true;
+                });
+            } catch (RuntimeException e) {
+                if (!crash.hasHappened()) {
+                    throw e;
+                }
+            }
+            if (crash.hasHappened()) {
+                story.add("crash");
+                counts.merge("crash", 1, Integer::sum);
+                APPLICATION.clock().move(Duration.ofMinutes(4));
+                APPLICATION.certify();
+                APPLICATION.the(Projector.class).round();
+                APPLICATION.upkeep();
+                APPLICATION.settleAndPublish();
+            }
+        }
+
+        private void compare() {
+            for (Tier tier : tiers) {
+                for (SupplyLine line : tier.lines()) {
+                    Set<String> bad = tier.things().stream()
+                            .filter(one -> one.suppliedBy.equals(Optional.of(line)) && one.isBad())
+                            .map(one -> line.standIn(one.code()))
+                            .collect(Collectors.toSet());
+                    assertThat(line.warned()).as(this::told).isEqualTo(bad).isEqualTo(line.held());
+                    assertThat(line.customer().admin.list("quality-notices"))
+                            .filteredOn(one -> !one.getString("from").isEmpty())
+                            .noneMatch(one -> one.toString().contains("Internal words"));
+                }
+            }
+        }
+
+        private String told() {
+            return "seed " + seed + ": " + story;
+        }
+    }
+}
