@@ -6,11 +6,8 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.ComparingParts;
-import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OpeningGates;
-import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.receiving.TakingSnapshots;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
@@ -34,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Receiving gates and their scans. */
+/** Receiving gates. */
 @Path("gates")
 @Produces("application/json")
 @Consumes("application/json")
@@ -71,10 +68,6 @@ public class GatesResource {
 
     public record OpenedGate(@Schema(description = "Its id") String gate) {}
 
-    public record GateScansAnswer(
-            @Schema(description = "In the order of the request")
-            List<GateScanAnswer> scans) {}
-
     public record GateSnapshot(
             @Schema(description = "Canonical JSON, exactly as signed (docs/spec/documents.md)")
             String content,
@@ -96,15 +89,6 @@ public class GatesResource {
 
     @Inject
     private OpeningGates gates;
-
-    @Inject
-    private ScanningParts scanning;
-
-    @Inject
-    private DecidedScans decided;
-
-    @Inject
-    private ComparingParts comparing;
 
     @Inject
     private TakingSnapshots snapshots;
@@ -146,43 +130,6 @@ public class GatesResource {
         if (!gates.close(gate)) {
             throw Requests.notFound();
         }
-    }
-
-    @POST
-    @Path("{gate}/scans")
-    @NeedsScope(Scope.CAPTURE)
-    @ScanLists.Checked
-    @Operation(
-            operationId = "scanAtGate",
-            summary = "Judge scanned parts",
-            description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
-    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
-        return new GateScansAnswer(
-                scanning.scan(gate, request.all()).stream().map(this::answer).toList());
-    }
-
-    private GateScanAnswer answer(ScanningParts.Answer answer) {
-        return switch (answer) {
-            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()));
-            case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
-            case ScanningParts.NoGate none -> throw Requests.notFound();
-        };
-    }
-
-    @GET
-    @Path("{gate}/scans")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    @Operation(operationId = "listGateDecisions", summary = "List a gate's newest decisions")
-    public List<StoredGateDecision> scans(
-            @PathParam("gate") String gate,
-            @QueryParam("before")
-                    @DefaultValue("9007199254740991")
-                    @Parameter(description = "Only decisions with a smaller place")
-                    long before,
-            @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
-        return decided.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
-                .map(StoredGateDecision::of)
-                .toList();
     }
 
     @GET

@@ -1,0 +1,80 @@
+package com.jitrace.app.web.rest.gate;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.supply.receiving.ComparingParts;
+import com.jitrace.app.supply.receiving.DecidedScans;
+import com.jitrace.app.supply.receiving.ScanningParts;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The scans at one receiving gate. */
+@Path("gates/{gate}/scans")
+@Produces("application/json")
+@Consumes("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class GateScansResource {
+    public record GateScansAnswer(
+            @Schema(description = "In the order of the request")
+            List<GateScanAnswer> scans) {}
+
+    @Inject
+    private ScanningParts scanning;
+
+    @Inject
+    private DecidedScans decided;
+
+    @Inject
+    private ComparingParts comparing;
+
+    @POST
+    @NeedsScope(Scope.CAPTURE)
+    @ScanLists.Checked
+    @Operation(
+            operationId = "scanAtGate",
+            summary = "Judge scanned parts",
+            description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
+    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
+        return new GateScansAnswer(
+                scanning.scan(gate, request.all()).stream().map(this::answer).toList());
+    }
+
+    private GateScanAnswer answer(ScanningParts.Answer answer) {
+        return switch (answer) {
+            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()));
+            case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
+            case ScanningParts.NoGate none -> throw Requests.notFound();
+        };
+    }
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    @Operation(operationId = "listGateDecisions", summary = "List a gate's newest decisions")
+    public List<StoredGateDecision> scans(
+            @PathParam("gate") String gate,
+            @QueryParam("before")
+                    @DefaultValue("9007199254740991")
+                    @Parameter(description = "Only decisions with a smaller place")
+                    long before,
+            @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
+        return decided.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
+                .map(StoredGateDecision::of)
+                .toList();
+    }
+}
