@@ -21,13 +21,15 @@ public record PackingList(Map<String, String> units, List<Items> items, List<Ste
 
     /** Stores the present contents of these units, of which the first is the shipped one. */
     static void store(Session control, long leaf, List<String> units) {
-        Sql.of(
-                        "INSERT INTO shipped_unit (leaf_index, id, inside) SELECT ?, id, inside FROM routed_unit WHERE id IN (?) UNION ALL SELECT ?, ?, ''",
-                        leaf,
-                        units,
-                        leaf,
-                        units.getFirst())
+        Sql.of("INSERT INTO shipped_unit (leaf_index, id, inside) VALUES (?, ?, '')", leaf, units.getFirst())
                 .execute(control);
+        if (units.size() > 1) {
+            Sql.of(
+                            "INSERT INTO shipped_unit (leaf_index, id, inside) SELECT ?, id, inside FROM routed_unit WHERE id IN (?)",
+                            leaf,
+                            units.subList(1, units.size()))
+                    .execute(control);
+        }
         Sql.of(
                         "INSERT INTO shipped_run (leaf_index, ref, first_index, last_index, unit) SELECT ?, ref, first_index, last_index, unit FROM routed_run WHERE unit IN (?)",
                         leaf,

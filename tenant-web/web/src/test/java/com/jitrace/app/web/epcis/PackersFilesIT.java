@@ -192,4 +192,21 @@ class PackersFilesIT extends TabletTrade {
         assertThat(TABLETS.verdict(one).getJsonObject("lot").getString("expires"))
                 .isEqualTo("2098-06-30");
     }
+
+    @Test
+    void ofItemsThatAreCommissionedOneByOneOnlyTheWrongOneIsRefused() {
+        MAKER.captured(step("commissioning", second));
+
+        assertThat(MAKER.proceeding().errors(step("commissioning", first), step("commissioning", second)))
+                .containsExactly("2 capture.released");
+        assertThat(TABLETS.acts(one)).endsWith("release");
+    }
+
+    @Test
+    void neighbouringEventsKeepTheirOwnLots() {
+        MAKER.captured(made("A" + one, "2098-06-30", first), made("B" + one, "2099-06-30", second));
+
+        assertThat(TABLETS.verdict(one + 1).getJsonObject("lot").getString("expires"))
+                .isEqualTo("2099-06-30");
+    }
 }

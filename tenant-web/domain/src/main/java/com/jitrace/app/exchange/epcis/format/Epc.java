@@ -14,6 +14,10 @@ public final class Epc {
             Pattern.compile("urn:epc:(id|class|idpat):([a-z]+):(\\d{4,12})\\.(([^.]*)(?:\\.(.*))?)");
     private static final Pattern LINK = Pattern.compile(
             "https?://[^?#]*?/(?:01/(\\d{8}|\\d{12,14})|(00/\\d{18}|41[47]/\\d{13}|(?:25[35]|8003)/\\d{13}[^/?#]*|402/\\d{17}|(?:8006|801[78])/\\d{18}|(?:401|8004|8010)/\\d{4}[^/?#]*))((?:/\\d{2,4}/[^/?#]+){0,4})/?(?:[?#].*)?");
+
+    /** The usual canonical link, which is much cheaper to recognise than to take apart. */
+    private static final Pattern PLAIN_ITEM = Pattern.compile(Pattern.quote(HOST) + "/01/\\d{14}/21/\\w++");
+
     private static final Pattern DIGITS = Pattern.compile("\\d*");
     private static final Pattern RESERVED = Pattern.compile("[!()*+,:;=]");
     /** From the finest to the coarsest; a canonical link keeps only one. */
@@ -41,13 +45,25 @@ public final class Epc {
             Map.entry("lot", "10"),
             Map.entry("ser", "21"));
 
-    static final Pattern SHORT_NAME = Pattern.compile("/(" + String.join("|", SHORT_NAMES.keySet()) + ")/");
+    private static final Pattern SHORT_NAME = Pattern.compile("/(" + String.join("|", SHORT_NAMES.keySet()) + ")/");
 
     private Epc() {}
 
+    /** Whether any link in the text may have one. */
+    static boolean hasShortName(String text) {
+        for (int from = text.indexOf('/'), to = text.indexOf('/', from + 1);
+                to >= 0;
+                from = to, to = text.indexOf('/', from + 1)) {
+            if (SHORT_NAMES.containsKey(text.substring(from + 1, to))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** What is no Digital Link with short names stays as it is. */
     static String withNumericKeys(String uri) {
-        String numeric = uri.startsWith("http")
+        String numeric = uri.startsWith("http") && hasShortName(uri)
                 ? SHORT_NAME.matcher(uri).replaceAll(name -> "/" + SHORT_NAMES.get(name.group(1)) + "/")
                 : uri;
         return !numeric.equals(uri) && LINK.matcher(numeric).matches() ? numeric : uri;
@@ -60,7 +76,7 @@ public final class Epc {
             String path = urn.matches() ? ofUrn(urn) : "";
             return path.isEmpty() ? uri : HOST + escaped(path);
         }
-        if (!uri.startsWith("http")) {
+        if (!uri.startsWith("http") || PLAIN_ITEM.matcher(uri).matches()) {
             return uri;
         }
         Matcher link = LINK.matcher(uri);

@@ -8,9 +8,11 @@ import jakarta.json.JsonValue;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An event in the JSON form, whichever way it came. */
@@ -41,6 +43,9 @@ public record EpcisEvent(JsonObject json) {
 
     /** All values at a path like "readPoint/id", through lists; "" is the event itself. */
     public List<JsonValue> values(String path) {
+        if (!path.isEmpty() && path.indexOf('/') < 0) {
+            return members(json.get(path));
+        }
         List<JsonValue> found = List.of(json);
         for (String name : path.isEmpty() ? new String[0] : path.split("/", -1)) {
             List<JsonValue> next = new ArrayList<>();
@@ -74,7 +79,10 @@ public record EpcisEvent(JsonObject json) {
     }
 
     public List<String> texts(String path) {
-        return values(path).stream().map(EpcisEvent::textOf).toList();
+        List<JsonValue> found = values(path);
+        return found.isEmpty()
+                ? List.of()
+                : found.stream().map(EpcisEvent::textOf).toList();
     }
     /** The first value in its {@linkplain Vocabulary#comparable comparable} spelling, or "". */
     public String word(String path) {
@@ -149,11 +157,13 @@ public record EpcisEvent(JsonObject json) {
 
     /** The identifiers in these fields, canonical and each once. */
     public List<String> epcs(List<String> fields) {
-        return fields.stream()
-                .flatMap(field -> texts(field).stream())
-                .map(Epc::canonical)
-                .distinct()
-                .toList();
+        Set<String> all = new LinkedHashSet<>();
+        for (String field : fields) {
+            for (JsonValue value : values(field)) {
+                all.add(Epc.canonical(textOf(value)));
+            }
+        }
+        return List.copyOf(all);
     }
 
     public boolean isAggregation() {

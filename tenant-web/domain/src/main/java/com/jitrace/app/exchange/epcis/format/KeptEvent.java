@@ -30,8 +30,7 @@ public record KeptEvent(String text, String id, String hash, boolean declaresErr
 
     /** The event as it would have been stored with its {@linkplain EventHash#earlier earlier hash}, if that can differ. */
     public Optional<KeptEvent> withEarlierHash() {
-        return text.contains(Namespaces.MASTER_DATA + ":\"")
-                        || Epc.SHORT_NAME.matcher(text).find()
+        return text.contains(Namespaces.MASTER_DATA + ":\"") || Epc.hasShortName(text)
                 ? Optional.of(EventHash.earlier(event()))
                         .map(other -> new KeptEvent(
                                 text, id.equals(EventHash.id(hash)) ? EventHash.id(other) : id, other, declaresError))

@@ -155,7 +155,9 @@ public class RecordingSteps {
                                 .flatMap(one -> isAllowed.test(one.step())
                                         ? againstAssembly(one.step())
                                         : Stream.of(notAllowed(one.step()))),
-                        allowed.isEmpty() ? Stream.empty() : refused(allowed, movements.check(steps(allowed))).stream())
+                        allowed.isEmpty()
+                                ? Stream.empty()
+                                : refused(allowed, JoinedReleases.check(steps(allowed), movements::check)).stream())
                 .collect(Collectors.toMap(EventHold::place, hold -> hold, (first, later) -> first));
     }
 
@@ -175,7 +177,7 @@ public class RecordingSteps {
         if (EventActs.isRecordedAlone(first.kind())) {
             return attempt(group, recordAlone(first), waiting -> Map.of(first.place(), waiting.findings()));
         }
-        CheckedSteps checked = movements.check(steps(group));
+        CheckedSteps checked = JoinedReleases.check(steps(group), movements::check);
         return checked.refused().isEmpty()
                 ? attempt(
                         group,

@@ -71,6 +71,8 @@ public record EventStore(Session session) {
                 "INSERT INTO epcis_event (" + KEPT_COLUMNS
                         + ", id, event_key, event_time, record_time, leaf_index, characters)",
                 rows);
+        // in the order of the key, neighbouring rows go into the same page
+        terms.sort(Comparator.comparing(row -> (String) row.getFirst()));
         Sql.insert(session, "INSERT INTO epcis_term (term, event)", terms, " ON DUPLICATE KEY UPDATE event = event");
         return first;
     }
