@@ -50,4 +50,11 @@ public class ListingAdoptions {
                                 model.batch(session, one.ref()).isPresent()))
                         .toList());
     }
+
+    /** Whether the items of this batch have adopted serials. */
+    public boolean has(String ref) {
+        return unitOfWork
+                .inOwnDatabase(session -> new AdoptionRows(session).find(Sql.ascii(ref)))
+                .isPresent();
+    }
 }

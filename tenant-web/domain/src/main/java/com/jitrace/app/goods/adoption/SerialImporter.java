@@ -18,6 +18,7 @@ import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -102,6 +103,7 @@ public class SerialImporter implements Importer {
         if (lists.stream().map(list -> list.right.brand()).distinct().count() > 1) {
             throw new UnreadableTable("serials.one-brand");
         }
+        check.note(Sentence.of(check.options().isSet(RANDOM) ? "serials.as-random" : "serials.as-guessable"));
         // the serials go into the brand's database, which may not be the one that has the file
         return run -> adopting.adopt(lists);
     }

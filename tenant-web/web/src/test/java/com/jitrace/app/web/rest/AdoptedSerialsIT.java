@@ -313,4 +313,12 @@ class AdoptedSerialsIT {
         assertThat(codesLeft()).isEqualTo(before - 2);
         BRAND.admin.record("releases", Body.codes(scan("K1"), scan("K2")));
     }
+
+    @Test
+    void thePreviewSaysWhatConsumersWillSee() {
+        assertThat(BRAND.user
+                        .csv("dry-runs/adoptions?gtin=" + gtin, "serial", "P1")
+                        .text())
+                .contains("count as guessable", "Adopting is final");
+    }
 }

@@ -26,6 +26,7 @@ public class SerialsPage {
 
     private @Nullable List<ListingAdoptions.ListedAdoption> adoptions;
     private @Nullable List<PermittingSerials.PermittedProduct> permits;
+    private @Nullable Boolean batchAdopted;
     private String gtin = "";
     private String partnerSerials = "0";
     private boolean alone;
@@ -54,6 +55,14 @@ public class SerialsPage {
             adoptions = listing.list((Math.min(here.pageNumber(), PAGES_MAX) - 1) * ListingAdoptions.ROWS_MAX);
         }
         return adoptions;
+    }
+
+    /** Whether the batch in the address has adopted serials, so that its items need no labels. */
+    public boolean isBatchAdopted() {
+        if (batchAdopted == null) {
+            batchAdopted = listing.has(here.text("batch"));
+        }
+        return batchAdopted;
     }
 
     public boolean hasMore() {
