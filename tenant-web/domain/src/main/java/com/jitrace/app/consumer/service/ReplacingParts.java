@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.PartSwap;
 import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.supply.receiving.InspectingSpares;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,6 +28,7 @@ public class ReplacingParts {
     private final CodeLookup codeLookup;
     private final SwappingParts swapping;
     private final ChainRules rules;
+    private final InspectingSpares spares;
 
     @Inject
     ReplacingParts(
@@ -34,7 +36,9 @@ public class ReplacingParts {
             WritingServiceBooks books,
             CodeLookup codeLookup,
             SwappingParts swapping,
-            ChainRules rules) {
+            ChainRules rules,
+            InspectingSpares spares) {
+        this.spares = spares;
         this.unitOfWork = unitOfWork;
         this.books = books;
         this.codeLookup = codeLookup;
@@ -61,7 +65,7 @@ public class ReplacingParts {
         return WritingServiceBooks.fault(item, entry)
                 .<SwappingParts.Outcome>map(fault -> new SwappingParts.NotSwapped("", fault.textKey()))
                 .orElseGet(() -> withLabels(swapping.swap(
-                        swap, (session, swapped) -> books.insert(session, item, entry, swapped.submission()))));
+                        swap, spares.refusal(swap.newPart()), (session, swapped) -> books.insert(session, item, entry, swapped.submission()))));
     }
 
     private SwappingParts.Outcome withLabels(SwappingParts.Outcome outcome) {

@@ -60,8 +60,11 @@ public class SwappingParts {
         this.outbox = outbox;
     }
 
-    /** @param alongside runs in the transaction that records it */
-    public Outcome swap(PartSwap swap, BiConsumer<Session, Swapped> alongside) {
+    /**
+     * @param ofGate what a receiving gate has against the new part
+     * @param alongside runs in the transaction that records it
+     */
+    public Outcome swap(PartSwap swap, Optional<Refusal> ofGate, BiConsumer<Session, Swapped> alongside) {
         OrganisationId brand = swap.item().brand();
         Party party = organisations.findParty(brand, brand).orElseThrow();
         projector.follow(brand);
@@ -76,7 +79,8 @@ public class SwappingParts {
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");
             }
-            List<Refusal> refusals = swap.obstacle(session, model).map(List::of).orElse(ofRules);
+            List<Refusal> refusals =
+                    swap.obstacle(session, model).or(() -> ofGate).map(List::of).orElse(ofRules);
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }

@@ -24,7 +24,7 @@ class OnlyWayInTest {
                 .collect(Collectors.toSet());
         assertThat(makers)
                 .as(
-                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already; a workshop's spare goes into a sold item, not into stock")
+                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by InspectingSpares")
                 .containsExactlyInAnyOrder(
                         "DecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntries", "SettlementMoves");
     }

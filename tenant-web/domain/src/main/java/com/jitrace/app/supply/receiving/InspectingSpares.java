@@ -1,0 +1,67 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.gate.Expectation;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Judges a spare part as a gate would, because a workshop can get it straight from a supplier. Nothing is measured there, so no sample is taken. */
+@ApplicationScoped
+public class InspectingSpares {
+    private final Databases databases;
+    private final FactFinding facts;
+    private final ReadModel model;
+    private final Projector projector;
+
+    @Inject
+    InspectingSpares(Databases databases, FactFinding facts, ReadModel model, Projector projector) {
+        this.databases = databases;
+        this.facts = facts;
+        this.model = model;
+        this.projector = projector;
+    }
+
+    /** Empty for a part that may be built in, and for one that the brand has let in before. Call it outside transactions. */
+    public Optional<Refusal> refusal(IssuedItem spare) {
+        projector.follow(spare.brand());
+        OwnParties brand = facts.self(spare.brand());
+        return databases
+                .of(
+                        spare.brand(),
+                        session -> facts.now(session, brand, spare.ref(), spare.index())
+                                .filter(part -> !wasLetIn(session, brand, part)))
+                .flatMap(part -> ofGate(part)
+                        .or(() -> facts.refusal(
+                                spare.brand(),
+                                new GateMovement(Act.RECEIVE, "", part.item().goods(), List.of(part)))));
+    }
+
+    /** A gate also receives what it sends back, so a receipt counts only for a part that no gate has seen. */
+    private boolean wasLetIn(Session session, OwnParties brand, KnownPart part) {
+        if (part.standing().state() != PartState.UNSEEN) {
+            return part.standing().state() == PartState.IN;
+        }
+        return model.journey(session, part.item().ref(), part.item().index()).stream()
+                .anyMatch(step -> brand.isOwn(step.author())
+                        && Set.of("commission", "release", "receive").contains(step.act()));
+    }
+
+    private static Optional<Refusal> ofGate(KnownPart part) {
+        Expectation expected = new Expectation(Set.of(part.item().product()), Set.of());
+        return GateDecision.of(part.allFacts().at(ScanFacts.Whereabouts.ARRIVING), expected).reasons().stream()
+                .findFirst()
+                .map(reason -> new Refusal("", "receiving.reason." + reason));
+    }
+}
