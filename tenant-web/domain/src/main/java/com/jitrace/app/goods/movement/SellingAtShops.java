@@ -61,7 +61,7 @@ public class SellingAtShops {
     }
 
     private Recorded atShop(Function<PlaceInput, MovementPlan> plan) {
-        return unitOfWork.inOwnDatabase(shop().map(site -> places.place(site, site.id()))
+        return unitOfWork.inOwnDatabase(shop().map(places::place)
                 .map(plan)
                 .orElseGet(() -> MovementPlan.refused("", "till.no-shop"))
                 .writer());

@@ -30,20 +30,24 @@ public class LastPlaces {
 
     /** The place of the site at which the person works. */
     public Optional<PlaceInput> ofOwnSite() {
-        return sites.of(user.required()).map(site -> place(site, site.id()));
+        return sites.of(user.required()).map(this::place);
     }
 
     /** The place of one of the organisation's open sites, by its id or GLN. */
     public Optional<PlaceInput> ofSite(String named) {
-        return sites.open(user.required().organisation(), named).map(site -> place(site, named));
+        return sites.open(user.required().organisation(), named).map(this::place);
     }
 
-    /** @param named the id or GLN by which the site was found */
-    public PlaceInput place(Site site, String named) {
+    /** Sites with the same GLN are one place: the organisation's own entry goes first, and else each brand's counts for its goods. */
+    public PlaceInput place(Site listed) {
+        OrganisationId self = user.required().organisation();
+        String named = listed.gln().isEmpty() ? listed.id() : listed.gln();
+        Site site = listed.editable()
+                ? listed
+                : sites.open(self, named).filter(Site::editable).orElse(listed);
         Map<OrganisationId, PlaceInput> byBrand = new HashMap<>();
         if (!site.editable()) {
-            sites.byBrand(user.required().organisation(), named)
-                    .forEach((brand, listed) -> byBrand.put(brand, PlaceInput.of(listed)));
+            sites.byBrand(self, named).forEach((brand, its) -> byBrand.put(brand, PlaceInput.of(its)));
         }
         return new PlaceInput(site.region(), site.city(), byBrand);
     }

@@ -48,13 +48,17 @@ public class Sites {
         if (parties.size() > 1) {
             parties.forEach(party -> listed(party, isOpen(idOrGln)).forEach(site -> sites.put(party.tenant(), site)));
         }
-        boolean forAnyBrand = sites.size() == 1
-                && parties.stream()
-                        .filter(party -> sites.containsKey(party.tenant()))
-                        .anyMatch(party -> isOnlyActive(party, parties)
-                                || !listed(party, Sql.of("any_brand AND ?", isOpen(idOrGln)))
-                                        .isEmpty());
-        return forAnyBrand ? Map.of() : sites;
+        Optional<Site> forAnyBrand = parties.stream()
+                .filter(party -> sites.containsKey(party.tenant()))
+                .flatMap(party ->
+                        listed(party, Sql.of("(any_brand OR ?) AND ?", isOnlyActive(party, parties), isOpen(idOrGln)))
+                                .stream())
+                .findFirst();
+        if (forAnyBrand.isPresent() && sites.size() == 1) {
+            return Map.of();
+        }
+        forAnyBrand.ifPresent(site -> parties.forEach(party -> sites.putIfAbsent(party.tenant(), site)));
+        return sites;
     }
 
     private boolean isOnlyActive(Party party, List<Party> parties) {

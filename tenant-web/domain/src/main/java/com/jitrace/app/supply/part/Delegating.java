@@ -80,6 +80,9 @@ public class Delegating {
         if (!seen) {
             return new NotDelegated("part.unknown");
         }
+        if (!partners.bothLast(own.get(), toParty)) {
+            return new NotDelegated("part.partnership-ended");
+        }
         if (!above.get().allows(Act.AUTHORISE.name().toLowerCase(Locale.ROOT), unitOfWork.now())) {
             return new NotDelegated("part.may-not-delegate");
         }

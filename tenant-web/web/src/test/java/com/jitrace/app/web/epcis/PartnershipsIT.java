@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.AnsweringRecalls;
 import com.jitrace.app.supply.recall.RecallProgress;
@@ -19,7 +21,11 @@ import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -64,14 +70,74 @@ class PartnershipsIT {
         new TestEpcis(DEALER)
                 .captured(TestEpcis.at(
                         Epc.HOST + "/414/" + both, TestEpcis.step("retail_selling", TestEpcis.epc(bags, 2))));
-        assertThat(Stream.of(0, 1, 2)
-                        .map(item -> bags.verdict(item).getJsonObject("sale").getString("region")))
-                .containsExactly("DE-HH", "DE-BY", "DE-BY");
+        assertThat(Stream.of(0, 1, 2).map(this::soldIn)).containsExactly("DE-HH", "DE-BY", "DE-BY");
         assertThat(DEALER.post("sales", bags.items(3, 3).and("site", onlyRivals))
                         .faults())
                 .containsExactly("sites.of-other-brand");
         new TestEpcis(DEALER).captured(TestEpcis.shipping(Epc.HOST + "/414/" + onlyRivals, TestEpcis.epc(bags, 3)));
         RIVALS.shop.client().record("receipts", bags.items(3, 3));
+    }
+
+    @Test
+    void aSiteOfAnEarlierVersionCountsForEachBrandUntilItIsSaved() {
+        String gln = "4006381000055";
+        Body outlet = Rivals.site("Old outlet", "DE-SN", gln).and("partner", RIVALS.distributorOfSecond);
+        RIVAL.post("sites", outlet).expect(200);
+        execute(RIVALS.second.organisation.id(), Sql.of("UPDATE site SET any_brand = TRUE WHERE gln = ?", gln));
+        deliver(RIVALS.distributor);
+
+        DEALER.record("sales", bags.items(0, 0).and("site", gln));
+        new TestEpcis(DEALER)
+                .captured(TestEpcis.at(
+                        Epc.HOST + "/414/" + gln, TestEpcis.step("retail_selling", TestEpcis.epc(bags, 1))));
+        RIVAL.post("sites", outlet.in("IT-25")).expect(200);
+
+        assertThat(Stream.of(0, 1).map(this::soldIn)).containsOnly("DE-SN");
+        assertThat(DEALER.post("sales", bags.items(2, 2).and("site", gln)).faults())
+                .containsExactly("sites.of-other-brand");
+    }
+
+    @Test
+    void aTillAtOneBrandsSiteSellsForEachBrandThatListsItsGln() {
+        String gln = "4006381000062";
+        String site = RIVAL.post("sites", Rivals.site("Mall", "IT-25", gln).and("partner", RIVALS.distributorOfSecond))
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
+        ADMIN.post("sites", Rivals.site("Mall", "DE-BY", gln).and("partner", RIVALS.distributor.party()))
+                .expect(200);
+        deliver(RIVALS.distributor);
+
+        DEALER.record("sales", bags.items(0, 0).and("site", site));
+
+        assertThat(soldIn(0)).isEqualTo("DE-BY");
+    }
+
+    @Test
+    void theUpgradeEndsOnlyThePartnersThatWereDismissed() throws IOException {
+        String dismissed = RIVALS.dismissed.party();
+        APPLICATION.the(Databases.class).control(session -> {
+            Sql.of("UPDATE partnership SET state = 'ACTIVE' WHERE party_id = ?", dismissed)
+                    .execute(session);
+            return true;
+        });
+        execute(BRAND.organisation.id(), Sql.of("UPDATE partner SET reads_codes = TRUE WHERE party_id = ?", dismissed));
+        assertThat(tier(ADMIN, dismissed).getString("state")).isEqualTo("ACTIVE");
+
+        execute(
+                BRAND.organisation.id(),
+                Sql.of(Files.readString(
+                        Path.of("../../sql/src/main/resources/db/organisation/V95__dismissed_partners.sql"))));
+        deliver(RIVALS.distributor);
+
+        assertThat(Stream.of(RIVALS.dismissed, RIVALS.distributor, RIVALS.printer)
+                        .map(one -> tier(ADMIN, one.party()).getString("state")))
+                .containsExactly("ENDED", "ACTIVE", "ACTIVE");
+        Set<String> readers = APPLICATION
+                .the(Databases.class)
+                .of(BRAND.organisation.id(), session -> new PartnerRows(session).codeReaders());
+        assertThat(readers).containsExactly(RIVALS.distributor.party());
     }
 
     @Test
@@ -315,13 +381,19 @@ class PartnershipsIT {
     void aLifeCatchesAPlantedFault(boolean atDistributor, String fault, String complaint) {
         Rivals own = new Rivals();
         RivalLife life = new RivalLife(own, 1);
-        APPLICATION
-                .the(Databases.class)
-                .of(atDistributor ? own.distributor.person().organisation() : own.first.organisation.id(), session -> {
-                    Sql.of(fault).execute(session);
-                    return true;
-                });
+        execute(atDistributor ? own.distributor.person().organisation() : own.first.organisation.id(), Sql.of(fault));
         assertThatThrownBy(() -> life.run(0)).isInstanceOf(AssertionError.class).hasMessageContaining(complaint);
+    }
+
+    private static void execute(OrganisationId organisation, Sql change) {
+        APPLICATION.the(Databases.class).of(organisation, session -> {
+            change.execute(session);
+            return true;
+        });
+    }
+
+    private String soldIn(int bag) {
+        return bags.verdict(bag).getJsonObject("sale").getString("region");
     }
 
     private void deliver(Rivals.Company partner) {

@@ -101,6 +101,15 @@ class SupplierRecordsIT {
         BRAND.admin.certified(BRAND.admin.send("DELETE", "partners/authorisations/" + given));
         assertThat(below.supplier.post("supplies/draws", supply.and("count", 1)).faults())
                 .containsExactly("part.not-authorised-now");
+
+        BRAND.admin.post("tiers/" + below.party + "/endings", Body.EMPTY).expect(202);
+        assertThat(SUPPLIER.post(
+                                "delegations",
+                                TestPartner.scope("ship")
+                                        .and("authorisation", given)
+                                        .and("to", below.party))
+                        .faults())
+                .containsExactly("part.partnership-ended");
     }
 
     /** Returns the id of the supplier's own authorisation. */

@@ -1,0 +1,89 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.event.DomainEvent;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Authorise;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Ends the partnerships of those who were dismissed before partnerships had a state. A migration writes an event for each partner, with its party as the key. */
+@ApplicationScoped
+class EndingDismissedPartners implements Subscriber {
+    private static final int PENDING_ROWS_MAX = 200;
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Partnerships partnerships;
+    private final Projector projector;
+    private final ReadModel model;
+    private final Outbox outbox;
+
+    @Inject
+    EndingDismissedPartners(
+            Databases databases,
+            Organisations organisations,
+            Partnerships partnerships,
+            Projector projector,
+            ReadModel model,
+            Outbox outbox) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.partnerships = partnerships;
+        this.projector = projector;
+        this.model = model;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public String name() {
+        return "dismissed-partners";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(DomainEvent.PRIVATE + "partner.migrated");
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        String party = event.key();
+        if (databases.read(brand, session -> awaitsAuthorisation(session, party))) {
+            return Result.TRY_LATER;
+        }
+        projector.follow(brand);
+        if (databases.read(brand, session -> wasDismissed(model.authorisationsOf(session, party)))) {
+            organisations.partyById(party).ifPresent(partner -> partnerships.end(partner, false));
+        }
+        return Result.DONE;
+    }
+
+    private boolean awaitsAuthorisation(Session session, String party) {
+        return outbox.allOnTheirWay(session, List.of(), PENDING_ROWS_MAX)
+                .map(rows -> rows.stream()
+                        .flatMap(row -> row.statements().stream())
+                        .anyMatch(statement -> statement instanceof Authorise pending
+                                && pending.to().equals(party)))
+                .orElse(true);
+    }
+
+    /** An authorisation that has merely run out ends no partnership. */
+    private static boolean wasDismissed(List<CertifiedAuthorisation> given) {
+        return given.stream()
+                .max(Comparator.comparingLong(one -> one.revoked() ? one.revokedAt() : one.until()))
+                .filter(CertifiedAuthorisation::revoked)
+                .isPresent();
+    }
+}
