@@ -14,7 +14,7 @@ import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
 import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 import org.jspecify.annotations.Nullable;
 
-/** A4 pages that are filled from top to bottom; lengths are in points from the left edge and from the bottom. */
+/** A4 pages that are filled from top to bottom; lengths are in points from the left edge and from the bottom. A right-to-left page is mirrored. */
 final class Pages {
     static final float LEFT = 57;
     static final float WIDTH = PDRectangle.A4.getWidth() - 2 * LEFT;
@@ -35,13 +35,15 @@ final class Pages {
     private final int pagesMax;
     private final Clock clock;
     private final long until;
+    private final boolean rightToLeft;
     private final Tags tags = new Tags();
     private @Nullable PDPageContentStream open;
     private PDPage page = new PDPage(PDRectangle.A4);
     private float y;
 
     /** @param until milliseconds since 1970, UTC; drawing throws {@link TooSlow} after this time */
-    Pages(PDDocument pdf, Fonts fonts, Clock clock, long until, int pagesMax) throws IOException {
+    Pages(PDDocument pdf, Fonts fonts, Clock clock, long until, int pagesMax, boolean rightToLeft) throws IOException {
+        this.rightToLeft = rightToLeft;
         this.pagesMax = pagesMax;
         this.pdf = pdf;
         this.fonts = fonts;
@@ -96,6 +98,10 @@ final class Pages {
         return open;
     }
 
+    private float leftEdge(float x, float width) {
+        return rightToLeft ? PDRectangle.A4.getWidth() - x - width : x;
+    }
+
     /** Draws one line at the present position without moving down. */
     void line(String text, float x, Style style, PDStructureElement part) throws IOException {
         if (text.isEmpty()) {
@@ -113,7 +119,7 @@ final class Pages {
         ink.setStrokingColor(style.colour());
         ink.setLineWidth(style.size() * BOLD_STROKE);
         ink.setRenderingMode(style.bold() ? RenderingMode.FILL_STROKE : RenderingMode.FILL);
-        ink.newLineAtOffset(x, base);
+        ink.newLineAtOffset(leftEdge(x, fonts.width(text, style.size())), base);
         for (Fonts.Run run : fonts.runs(text)) {
             ink.setFont(run.font(), style.size());
             ink.showText(run.words());
@@ -125,13 +131,14 @@ final class Pages {
     void mark(Mark mark, float x, Style style) throws IOException {
         PDPageContentStream ink = ink();
         float base = y - style.leading() * BASE;
+        float left = leftEdge(x, style.size());
         ink.beginMarkedContent(COSName.ARTIFACT);
         ink.setStrokingColor(style.colour());
         ink.setLineWidth(style.size() * MARK_STROKE);
         for (List<Float> stroke : mark.strokes()) {
-            ink.moveTo(x + stroke.get(0) * style.size(), base + stroke.get(1) * style.size());
+            ink.moveTo(left + stroke.get(0) * style.size(), base + stroke.get(1) * style.size());
             for (int i = 2; i < stroke.size(); i += 2) {
-                ink.lineTo(x + stroke.get(i) * style.size(), base + stroke.get(i + 1) * style.size());
+                ink.lineTo(left + stroke.get(i) * style.size(), base + stroke.get(i + 1) * style.size());
             }
             ink.stroke();
         }
@@ -143,7 +150,7 @@ final class Pages {
         PDPageContentStream ink = ink();
         ink.beginMarkedContent(COSName.ARTIFACT);
         ink.setNonStrokingColor(colour);
-        ink.addRect(x, y - height, width, height);
+        ink.addRect(leftEdge(x, width), y - height, width, height);
         ink.fill();
         ink.endMarkedContent();
     }
@@ -163,7 +170,7 @@ final class Pages {
     void picture(PDImageXObject image, float x, float width, float height, PDStructureElement part) throws IOException {
         PDPageContentStream ink = ink();
         ink.beginMarkedContent(COSName.getPDFName(part.getStructureType()), tags.mark(page, part));
-        ink.drawImage(image, x, y - height, width, height);
+        ink.drawImage(image, leftEdge(x, width), y - height, width, height);
         ink.endMarkedContent();
     }
 
@@ -176,7 +183,7 @@ final class Pages {
         for (int row = 0; row < rows.length; row++) {
             for (int column = 0; column < rows.length; column++) {
                 if (rows[row][column]) {
-                    ink.addRect(x + column * module, y - (row + 1) * module, module, module);
+                    ink.addRect(leftEdge(x, side) + column * module, y - (row + 1) * module, module, module);
                 }
             }
         }

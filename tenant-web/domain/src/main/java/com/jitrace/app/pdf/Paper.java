@@ -1,5 +1,6 @@
 package com.jitrace.app.pdf;
 
+import com.ibm.icu.util.ULocale;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +42,13 @@ public final class Paper implements AutoCloseable {
     private Paper(PDDocument pdf, About about, Clock clock, int pagesMax) throws IOException {
         this.pdf = pdf;
         this.fonts = new Fonts(pdf);
-        this.pages = new Pages(pdf, fonts, clock, clock.millis() + DRAWING_MILLIS_MAX, pagesMax);
+        this.pages = new Pages(
+                pdf,
+                fonts,
+                clock,
+                clock.millis() + DRAWING_MILLIS_MAX,
+                pagesMax,
+                ULocale.forLocale(about.language()).isRightToLeft());
         this.lines = new Lines(fonts, about.language());
         Particulars.write(pdf, about);
     }
@@ -293,7 +300,7 @@ public final class Paper implements AutoCloseable {
         return drawn(() -> {
             pages.close();
             for (int i = 0; i < pdf.getNumberOfPages(); i++) {
-                pages.foot(i, left, right.of(i + 1, pdf.getNumberOfPages()));
+                pages.foot(i, footLine(left), footLine(right.of(i + 1, pdf.getNumberOfPages())));
             }
             pages.tags().write(pdf);
             Particulars.attach(pdf, attachments);
@@ -301,6 +308,10 @@ public final class Paper implements AutoCloseable {
             pdf.save(out);
             return out.toByteArray();
         });
+    }
+
+    private String footLine(String words) {
+        return lines.of(words, Pages.WIDTH, Style.SMALL.size()).getFirst();
     }
 
     @Override

@@ -3,6 +3,7 @@ package com.jitrace.app.pdf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.Rectangle;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.text.PDFTextStripperByArea;
 import org.junit.jupiter.api.Test;
 
 class PaperTest {
@@ -47,6 +49,21 @@ class PaperTest {
     void hebrewIsDrawnFromRightToLeft() throws IOException {
         Lines lines = new Lines(new Fonts(new PDDocument()), Locale.ENGLISH);
         assertThat(lines.of("אבג", 100, 10)).containsExactly("גבא");
+    }
+
+    @Test
+    void anArabicPaperBeginsAtTheRightAndItsFootIsReadable() throws IOException {
+        try (Paper paper = Paper.begin(new About("A title", Locale.of("ar"), 0, "JiTrace"), NOW)) {
+            paper.fact("المنتج", "شاي");
+            try (PDDocument pdf = Loader.loadPDF(paper.finish("شهادة", (page, pages) -> "صفحة"))) {
+                PDFTextStripperByArea halves = new PDFTextStripperByArea();
+                halves.addRegion("left", new Rectangle(0, 0, 300, 842));
+                halves.addRegion("right", new Rectangle(300, 0, 300, 842));
+                halves.extractRegions(pdf.getPage(0));
+                assertThat(halves.getTextForRegion("right")).contains("المنتج", "شاي", "شهادة");
+                assertThat(halves.getTextForRegion("left").strip()).isEqualTo("صفحة");
+            }
+        }
     }
 
     @Test
