@@ -7,7 +7,6 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -85,15 +84,10 @@ public class Catalogue {
             return Optional.empty();
         }
         ProductData now = product.sheet();
-        return Sql.of(
-                        "SELECT d.content FROM product_version v JOIN document d ON d.hash = v.sheet_hash WHERE v.product_id = ? AND v.written_at <= ? ORDER BY v.version DESC LIMIT 1",
-                        product.id(),
-                        time)
-                .texts(session)
-                .stream()
-                .findFirst()
-                .map(text ->
-                        now.inTheWordsOf(ProductData.parse(CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8)))))
+        return PastSheet.at(session, product.id(), time)
+                .map(past -> now.inTheWordsOf(
+                        past.sheet(),
+                        past.firstValues(session, product.id(), now.attributes().keySet())))
                 .filter(then -> !then.equals(now));
     }
 

@@ -3,12 +3,17 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 
 /** One version of a product's data. */
 public record PastSheet(int version, long writtenAt, ProductData sheet) {
+    private static final int LATER_VERSIONS_MAX = 50;
+
     /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
     public static List<PastSheet> withDistinctAttributes(Session session, String product) {
         return read(session, product, Sql.of("""
@@ -22,6 +27,23 @@ public record PastSheet(int version, long writtenAt, ProductData sheet) {
 
     public static Optional<PastSheet> at(Session session, String product, long time) {
         return newest(session, product, Sql.of("written_at <= ?", time));
+    }
+
+    /** Its attributes. One that it lacks has the value with which it was added, because a still later one may describe the next vintage. */
+    Map<String, String> firstValues(Session session, String product, Set<String> wanted) {
+        Map<String, String> values = new HashMap<>();
+        if (!sheet.attributes().keySet().containsAll(wanted)) {
+            Sql later = Sql.of(
+                    "SELECT version, written_at FROM product_version WHERE product_id = ? AND version > ? ORDER BY version LIMIT ?",
+                    product,
+                    version,
+                    LATER_VERSIONS_MAX);
+            read(session, product, later)
+                    .forEach(newestFirst -> values.putAll(newestFirst.sheet().attributes()));
+            values.keySet().retainAll(wanted);
+        }
+        values.putAll(sheet.attributes());
+        return values;
     }
 
     private static Optional<PastSheet> newest(Session session, String product, Sql condition) {

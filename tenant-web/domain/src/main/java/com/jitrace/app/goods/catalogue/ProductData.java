@@ -194,10 +194,12 @@ public record ProductData(
     /**
      * These data with the name, description and attributes of an earlier version. What that one left empty was added, not replaced. Photos, signs
      * and files stay the present ones, because a brand must be able to take a wrong one back.
+     *
+     * @param itsValues the attributes for the goods of that version
      */
-    ProductData inTheWordsOf(ProductData earlier) {
+    ProductData inTheWordsOf(ProductData earlier, Map<String, String> itsValues) {
         Map<String, String> values = new TreeMap<>(attributes);
-        values.putAll(earlier.attributes);
+        values.putAll(itsValues);
         String described = earlier.description.isEmpty() ? description : earlier.description;
         boolean sameWords = earlier.name.equals(name) && described.equals(description);
         return new ProductData(

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.FindingShops;
+import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.extension.PackDescription;
@@ -27,15 +28,16 @@ public final class DetailsSection {
     private final Texts text;
     private final Wording wording;
     private final List<PackDescription> packs;
+    private final boolean hasLegalLabel;
     private final FindingShops.Shops shops;
 
-    DetailsSection(
-            Verdict verdict, Texts text, Wording wording, List<PackDescription> packs, FindingShops.Shops shops) {
+    DetailsSection(Verdict verdict, Texts text, Wording wording, PackContent content, FindingShops.Shops shops) {
         this.shops = shops;
         this.verdict = verdict;
         this.text = text;
         this.wording = wording;
-        this.packs = packs;
+        this.packs = content.withPanels();
+        this.hasLegalLabel = content.electronicLabel().isPresent();
     }
 
     /**
@@ -92,9 +94,11 @@ public final class DetailsSection {
                         data -> Optional.ofNullable(data.attributes().get(key))
                                 .map(value -> new PackField(pack, attribute).format(value, texts.language()))
                                 .orElse("");
-                if (pack.panel()
-                        .filter(panel -> panel.attributeIds().contains(attribute.id()))
-                        .isPresent()) {
+                // a legal label has more than the panel, such as an allergen that was added later
+                if (hasLegalLabel
+                        || pack.panel()
+                                .filter(panel -> panel.attributeIds().contains(attribute.id()))
+                                .isPresent()) {
                     addIfChanged(facts, texts.label(attribute), shown.apply(then), shown.apply(now));
                 }
             }

@@ -268,6 +268,6 @@ public final class ItemPage {
     }
 
     public DetailsSection detailsSection() {
-        return new DetailsSection(verdict, text, wording, packs.withPanels(), brand.shops());
+        return new DetailsSection(verdict, text, wording, packs, brand.shops());
     }
 }

@@ -130,6 +130,7 @@ class BrandTextsIT {
         bottle(0, WINE.and("wine.vintage", "2025").and("wine.ingredients", "grapes, egg"));
         assertThat(read(label, "en")).contains("EGG");
         bottle(1, WINE.and("wine.vintage", "2025").and("wine.ingredients", "grapes, egg, milk, oak"));
+        assertThat(read(item, "en")).containsSubsequence("Changed by the brand since", "milk");
         bottle(2, WINE.and("wine.vintage", "2026").and("wine.ingredients", "grapes"));
         BRAND.admin
                 .post(
@@ -149,6 +150,15 @@ class BrandTextsIT {
         assertThat(read(label + "?vintage=1999", "en"))
                 .contains("We have no label for that")
                 .doesNotContain("grapes");
+    }
+
+    @Test
+    void aBottleFromBeforeItsLabelWasWrittenDoesNotMoveOnToTheNextVintage() {
+        BRAND.admin.record("releases", goods.items(0, 0));
+        bottle(1, WINE.and("wine.vintage", "2025").and("wine.ingredients", "grapes, egg"));
+        bottle(2, WINE.and("wine.vintage", "2026").and("wine.ingredients", "grapes"));
+
+        assertThat(read(item, "en")).contains("EGG", "?vintage=2025").doesNotContain("?vintage=2026");
     }
 
     @Test
