@@ -2,6 +2,7 @@ package com.jitrace.app.goods.translation;
 
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.PhraseBook;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,6 +34,7 @@ public record BrandPhrase(String original, String language, String translation) 
     }
 
     static String hashOf(String original) {
-        return Hash.over(original.getBytes(StandardCharsets.UTF_8)).hex();
+        return Hash.over(PhraseBook.key(original).getBytes(StandardCharsets.UTF_8))
+                .hex();
     }
 }

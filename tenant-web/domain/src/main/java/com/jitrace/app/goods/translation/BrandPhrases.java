@@ -39,7 +39,8 @@ public class BrandPhrases {
                 .list(session, BrandPhrase.class)
                 .stream()
                 .collect(Collectors.groupingBy(
-                        BrandPhrase::original, Collectors.toMap(BrandPhrase::language, BrandPhrase::translation))));
+                        phrase -> PhraseBook.key(phrase.original()),
+                        Collectors.toMap(BrandPhrase::language, BrandPhrase::translation))));
     }
 
     /** @param phrases without faults, and each with a translation */

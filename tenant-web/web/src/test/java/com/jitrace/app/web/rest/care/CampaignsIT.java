@@ -76,6 +76,23 @@ class CampaignsIT {
     }
 
     @Test
+    void termsAreTranslatedHoweverTheirLineBreaksWereWritten() {
+        add(start(usual.and("terms", "One each.\r\nUntil March.")), "A");
+        BRAND.admin
+                .post(
+                        "translations",
+                        Body.of("original", "One each.\nUntil March.")
+                                .and("language", "de")
+                                .and("translation", "Bis März."))
+                .expect(204);
+
+        assertThat(ApiClient.VISITOR
+                        .get("/voucher/c/" + jars.code(0) + "?lang=de")
+                        .text())
+                .contains("Bis März.");
+    }
+
+    @Test
     void aHundredRequestsAtOnceUseUpOneVoucher() throws Exception {
         String id = start(usual);
         add(id, "A", "B", "C");
