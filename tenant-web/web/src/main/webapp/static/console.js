@@ -74,11 +74,18 @@
     const follow = () => links.forEach(link => link.setAttribute('href', plain.get(link) + typed(link.dataset.preview)));
     let shown = [...links].find(link => plain.get(link) === frame.getAttribute('src'));
     links.forEach(link => link.addEventListener('click', () => { shown = link; }));
+    // all but the band is below the verdict, so the preview scrolls to what was changed
+    const reveal = field => {
+      const part = field.matches('[data-testid=brand-accent]') ? '.button.own'
+        : field.matches('[data-block]') ? '.goods' : field.matches('textarea, [type=url]') ? '[data-testid=brand-words]' : '.band';
+      frame.contentWindow.scrollBy(0, frame.contentDocument.querySelector(part)?.getBoundingClientRect().top ?? 0);
+    };
     let later = 0;
-    document.addEventListener('input', () => {
+    document.addEventListener('input', ({ target }) => {
       clearTimeout(later);
       later = setTimeout(() => {
         follow();
+        frame.addEventListener('load', () => reveal(target), { once: true });
         if (shown) frame.contentWindow.location.replace(shown.getAttribute('href'));
       }, WAIT_MILLIS);
     });

@@ -126,6 +126,8 @@ final class ProductWalk {
         Desk brand = office.brandAt("brand").fill("greeting-en", greeting).fill("link-en", "http://moulin.example");
         var preview = brand.page().frameLocator("iframe[name=preview]");
         assertThat(preview.getByTestId("brand-words")).containsText(greeting);
+        assertThat(preview.getByTestId("voucher-offer")).isVisible();
+        assertThat(preview.getByTestId("brand-words")).isInViewport();
         for (String state : List.of("MATCH", "SOLD", "RECALLED", "UNKNOWN", "REPEATED", "UNAVAILABLE")) {
             brand.page().getByTestId("preview-" + state + "-en").click();
             assertThat(preview.getByTestId("verdict")).hasAttribute("data-state", state);

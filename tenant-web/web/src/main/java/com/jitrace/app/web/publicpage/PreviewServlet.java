@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Samples;
@@ -102,7 +103,8 @@ public class PreviewServlet extends HttpServlet {
                         words(request, who, reader),
                         FindingShops.Shops.NONE,
                         false,
-                        Optional.empty()));
+                        Optional.ofNullable(request.getParameter("voucher"))
+                                .map(asked -> VoucherOffer.sample(reader))));
         pages.answer(page, request, response);
     }
 
