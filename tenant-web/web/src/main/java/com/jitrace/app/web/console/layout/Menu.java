@@ -94,7 +94,15 @@ final class Menu {
                                 "receive",
                                 "aside",
                                 "assemble"),
-                        new Section("partners", "people", "partners", "brands"),
+                        new Section(
+                                "partners",
+                                "people",
+                                "partners",
+                                "brands",
+                                "supplies",
+                                "partrecords",
+                                "deliveries",
+                                "questions"),
                         new Section(
                                 "alerts",
                                 "bell",

@@ -39,6 +39,15 @@ class MenuTest {
     }
 
     @Test
+    void aBrandThatWorksForAnotherKeepsItsAlertsAndFindsThatWorkUnderPartners() {
+        List<Menu.Section> menu = Menu.of(with(Role.BRAND_ADMIN, Role.SUPPLIER, Role.DISTRIBUTOR), ALL);
+
+        assertThat(menu).extracting(Menu.Section::name).endsWith("partners", "alerts", "settings");
+        assertThat(menu.get(4).pages()).contains("supplies", "questions");
+        assertThat(pages(with(Role.BRAND_ADMIN))).doesNotContain("supplies", "partrecords", "deliveries", "questions");
+    }
+
+    @Test
     void anyRolesTogetherGiveAtMostSevenEntriesAndEachPageOnce() {
         for (int bits = 1; bits < 1 << Role.values().length; bits++) {
             int chosen = bits;
