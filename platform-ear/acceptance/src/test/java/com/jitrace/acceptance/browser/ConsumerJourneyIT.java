@@ -49,7 +49,7 @@ class ConsumerJourneyIT {
     @Tag("deep-app")
     @Test
     void aConsumerReadsEachVerdictInEachTranslation() throws Exception {
-        new VerdictPageWalk(site).everyStateReadsWellInEachTranslation();
+        new VerdictPageWalk(site).everyStateReadsWellInEachTranslation(items.next());
     }
 
     @Test

@@ -33,6 +33,9 @@ final class Onlookers implements AutoCloseable {
             "genuine|100\\s*%|\\bfakes?\\b|verified by blockchain|正品|假货|假冒|百分之百|区块链验证", Pattern.CASE_INSENSITIVE);
     private static final Pattern KEY = Pattern.compile(
             "\\{[0-9]}|\\b(verdict|why|mark|place|note|compare|locate|journey|origin|answer|recall|page|proof)\\.[a-z]");
+    private static final Pattern ENGLISH =
+            Pattern.compile("(?i)(?<!\\p{L})(the|this|is|of|and|your|not|by|from)(?!\\p{L})");
+    private static final String BRANDS_OWN_WORDS = "bdi, .said, main [lang=en], [data-state=RECALLED] .advice";
     private static final Pattern STYLESHEET = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\"");
 
     private final BrandSite site;
@@ -89,6 +92,8 @@ final class Onlookers implements AutoCloseable {
                     .as(page)
                     .isEqualTo(1);
             judge(state + "-" + language + "-light-" + NARROW, narrow);
+            narrow.locator(BRANDS_OWN_WORDS).evaluateAll("all => all.forEach(one => one.remove())");
+            assertThat(narrow.locator("body").textContent()).as(page).doesNotContainPattern(ENGLISH);
         }
     }
 

@@ -62,9 +62,11 @@ final class PresetsWalk implements AutoCloseable {
         prepare();
 
         makeParts(cellMaker, "Cell");
+        cellMaker.open("home").untilFinal("submission");
         leave(shipParts(cellMaker, 1, 2, "Partsdealer"));
         leave(shipAll(receiveAll(dealer), "Packbuilder"));
         List<String> batteries = makeParts(receiveAll(assembler), "Battery");
+        until(assembler.open("home"), "[data-testid=happening]", "Produced");
         for (String battery : batteries) {
             assembler
                     .open("assemble")
@@ -173,7 +175,6 @@ final class PresetsWalk implements AutoCloseable {
                 .fill("fgoods-region", REGION)
                 .click("import-commit");
         until(supplier, "[data-testid=import-receipt]", "Done: 2 records");
-        until(supplier.open("home"), "[data-testid=happening]", "Produced");
         return codes;
     }
 

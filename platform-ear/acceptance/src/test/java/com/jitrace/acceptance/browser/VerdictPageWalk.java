@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.ClientAddresses;
 import com.jitrace.acceptance.FreshBrand;
+import com.jitrace.acceptance.Screenshots;
 import com.jitrace.acceptance.browser.OrganisationClient.Kind;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -186,9 +187,22 @@ record VerdictPageWalk(FreshBrand site) {
                 + " files (databases, chain, logs) of " + files.bytes() + " bytes");
     }
 
-    void everyStateReadsWellInEachTranslation() throws Exception {
+    private String reportStolen(SealedLabel label) {
+        try (Phone owner = new Phone(site, site.browser(), "ar")) {
+            label.claim(owner, "sheet");
+            owner.tap("yours.see", "stolen")
+                    .sees("stolen.text")
+                    .tap("stolen.go")
+                    .sees("found");
+        }
+        return label.link();
+    }
+
+    void everyStateReadsWellInEachTranslation(SealedLabel toBeStolen) throws Exception {
+        Map<String, String> states = states();
+        states.put("STOLEN", reportStolen(toBeStolen));
         try (Onlookers onlookers = new Onlookers(site, site.browser())) {
-            for (var each : states().entrySet()) {
+            for (var each : states.entrySet()) {
                 onlookers.seeTranslated(each.getKey(), each.getValue());
             }
             ReadModels.outOfReach(site.started(), () -> onlookers.seeTranslated("UNAVAILABLE", site.item("OPEN")));
@@ -205,6 +219,7 @@ record VerdictPageWalk(FreshBrand site) {
             for (String part : List.of("brand", "headline", "product-name", "picture")) {
                 PlaywrightAssertions.assertThat(page.getByTestId(part).first()).isInViewport();
             }
+            Screenshots.ofWindow(page, "first-screen");
             assertThat(page.locator("body").innerText())
                     .contains("zum Verkauf freigegeben")
                     .doesNotContain("Kette", "Block", "Validator", "JSON", "Hash");
