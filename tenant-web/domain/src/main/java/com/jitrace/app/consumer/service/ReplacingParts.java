@@ -65,7 +65,9 @@ public class ReplacingParts {
         return WritingServiceBooks.fault(item, entry)
                 .<SwappingParts.Outcome>map(fault -> new SwappingParts.NotSwapped("", fault.textKey()))
                 .orElseGet(() -> withLabels(swapping.swap(
-                        swap, spares.refusal(swap.newPart()), (session, swapped) -> books.insert(session, item, entry, swapped.submission()))));
+                        swap,
+                        spares.refusal(swap.newPart()),
+                        (session, swapped) -> books.insert(session, item, entry, swapped.submission()))));
     }
 
     private SwappingParts.Outcome withLabels(SwappingParts.Outcome outcome) {
