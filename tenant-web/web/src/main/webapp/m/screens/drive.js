@@ -5,39 +5,38 @@ import { aside, button, card, choice, explain, flat, form, h, minute, pause, say
 
 const ROUND_MILLIS = 2000;
 const RETRY_MILLIS = 15000;
+const POSITION_MILLIS_MAX = 30000;
 const ID_CHARACTERS = 32;
 
-/** Watches the position, and keeps the screen on. */
+/** Asks for the position once a minute, because a browser's watch is silent while the lorry stands. It keeps the screen on. */
 function createWatcher() {
-  let watch, lock, keptAt;
+  let lock, keptAt, asking;
   const watcher = {
-    get running() {
-      return watch !== undefined;
-    },
+    running: false,
     start() {
-      watch = navigator.geolocation.watchPosition(found, failed, { enableHighAccuracy: true });
+      watcher.running = true;
+      return watcher.renew();
     },
     stop() {
-      if (watcher.running) navigator.geolocation.clearWatch(watch);
-      watch = undefined;
+      watcher.running = false;
       lock?.release();
     },
-    /** A watch is silent while the lorry stands, and a lock ends when the page is hidden. */
     async renew() {
-      if (!watcher.running || document.hidden || minute(Date.now()) === keptAt) return;
-      navigator.geolocation.getCurrentPosition(found, failed, { enableHighAccuracy: true, timeout: RETRY_MILLIS });
+      if (!watcher.running || asking || document.hidden || minute(Date.now()) === keptAt) return;
+      asking = true;
+      navigator.geolocation.getCurrentPosition(found, failed, { enableHighAccuracy: true, timeout: POSITION_MILLIS_MAX });
       if (!lock || lock.released) lock = await navigator.wakeLock?.request('screen').catch(console.warn);
     },
   };
   async function found({ coords }) {
-    watcher.blind = false;
-    if (!watcher.running || minute(Date.now()) === keptAt) return;
+    asking = watcher.blind = false;
+    if (!watcher.running) return;
     keptAt = minute(Date.now());
     await keep(coords);
-    if (!lock) lock = await navigator.wakeLock?.request('screen').catch(console.warn);
   }
   function failed(error) {
-    watcher.blind = minute(Date.now()) !== keptAt;
+    asking = false;
+    watcher.blind = true;
     if (error.code === error.PERMISSION_DENIED) watcher.stop();
   }
   return watcher;

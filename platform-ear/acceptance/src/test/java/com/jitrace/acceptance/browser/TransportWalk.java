@@ -90,6 +90,8 @@ record TransportWalk(FreshBrand site, OrganisationClient brand) {
         assertThat(map.getByTestId("way-line")).hasAttribute("d", Pattern.compile("^M[0-9 ]+(L[0-9 ]+){2}$"));
         assertThat(map.getByTestId("way-warning")).hasCount(0);
         receiver.shown("console-transport");
+        map.setViewportSize(390, 800);
+        receiver.shown("console-transport-narrow");
     }
 
     private void jumpInTheApp(Desk desk) {
