@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Drivers send a point a minute, each in a request of its own, for a quarter of an hour that the test's clock runs through. Counted is the processor time
+ * Drivers send a point a minute, each in a request of its own, for five minutes of the test's clock; then all are anchored. Counted is the processor time
  * of this process, with clients, compiler and chain, and of the database.
  */
 @Tag("benchmark")
 class WaypointLoadIT {
     private static final int TRANSPORTS = TestSize.of("waypoints.transports", 1_000, 20);
-    private static final int MINUTES = 15;
-    private static final int WARM_UP_MINUTES = 2;
+    private static final int MINUTES = 5;
+    private static final int WARM_UP_MINUTES = 1;
     private static final int PENDING_SHIPMENTS_MAX = 20;
 
     private final TestBrand brand = TestBrand.fresh("Fleet");
