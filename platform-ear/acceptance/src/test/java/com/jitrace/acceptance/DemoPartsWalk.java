@@ -2,6 +2,8 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.launcher.process.Deadline;
+import java.time.Duration;
 import java.util.List;
 
 /** The demo must have parts for everything that the README suggests to try. */
@@ -29,6 +31,17 @@ public record DemoPartsWalk(SharedSite site) {
                 .contains("Magnum Cuvée du Moulin 2019");
         assertThat(Web.get(site.parts("ASSEMBLED").get(0) + "?lang=en").body())
                 .contains("What is inside", "Natural cork 49");
+    }
+
+    /** These brands are seeded last, while other tests run. */
+    public void theCellMakersNoticeReachesTheBikeMaker() {
+        assertThat(Deadline.await(
+                        Duration.ofMinutes(8),
+                        () -> !site.parts("WITH_BAD_CELLS").isEmpty()
+                                && Client.of(site.url(), "bikes-admin")
+                                        .text("/api/v1/quality-notices")
+                                        .contains("CRITICAL")))
+                .isTrue();
     }
 
     private List<String> codes(String state) {

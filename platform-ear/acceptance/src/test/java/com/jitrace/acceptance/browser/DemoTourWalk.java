@@ -2,6 +2,7 @@ package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.jitrace.acceptance.DemoPartsWalk;
 import com.jitrace.acceptance.SharedSite;
 import com.microsoft.playwright.Page;
 
@@ -27,6 +28,7 @@ record DemoTourWalk(SharedSite site) {
             assertThat(page.getByTestId("alert").first())
                     .containsText("31 items of Bodegas del Puerto were checked in Poland");
 
+            new DemoPartsWalk(site).theCellMakersNoticeReachesTheBikeMaker();
             page.navigate(site.url() + "/demo");
             page.getByTestId("story-part").locator("button").click();
             page.waitForURL("**/console/quality.xhtml");

@@ -113,4 +113,8 @@ class DemoAdmission {
             return true;
         });
     }
+
+    String brandParty(OrganisationId brand) {
+        return organisations.brandParty(brand);
+    }
 }

@@ -61,7 +61,8 @@ public class DemoSeeding {
         DemoFile demo = new DemoFile(place.file(), chain.origin());
         boolean lacksParts = place.parts() && demo.parts.isEmpty();
         boolean lacksPacks = place.packs() && !packs.missing(demo).isEmpty();
-        if (!demo.items.isEmpty() && !lacksParts && !lacksPacks) {
+        boolean lacksTiers = place.parts() && DemoTiers.affectedBike(demo).isEmpty();
+        if (!demo.items.isEmpty() && !lacksParts && !lacksPacks && !lacksTiers) {
             return;
         }
         boolean opened = requests.activate();
@@ -75,7 +76,7 @@ public class DemoSeeding {
                 DemoJourney.Cast cast = new DemoJourney.Cast(
                         organisations.named(BRAND).orElseThrow().id(),
                         organisations.named(DISTRIBUTOR).orElseThrow().id());
-                tiers.make(demo, chain);
+
                 parts.make(demo, cast, accounts::as, chain);
                 demo.write();
                 LOG.log(Level.INFO, "demo suppliers and parts are ready");
@@ -85,6 +86,10 @@ public class DemoSeeding {
                         demo,
                         admission.admitBrand("Example Industries", "industries.example", "9527310", chain),
                         chain);
+            }
+            if (lacksTiers) {
+                tiers.make(demo, chain);
+                demo.write();
             }
         } catch (RuntimeException e) {
             LOG.log(Level.SEVERE, "demo data could not be seeded; the next start tries again", e);

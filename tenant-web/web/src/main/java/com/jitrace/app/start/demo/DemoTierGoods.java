@@ -11,8 +11,9 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.link.ListingSupplies;
+import com.jitrace.app.supply.link.SupplyShipment;
 import com.jitrace.app.supply.quality.FaultDescription;
 import com.jitrace.app.supply.quality.GivingNotices;
 import com.jitrace.app.supply.quality.Severity;
@@ -36,7 +37,7 @@ class DemoTierGoods {
     private final RecordingMovements movements;
     private final AssemblingItems assembling;
     private final GivingNotices notices;
-    private final Organisations organisations;
+    private final ListingSupplies supplies;
 
     @Inject
     DemoTierGoods(
@@ -44,8 +45,8 @@ class DemoTierGoods {
             RecordingMovements movements,
             AssemblingItems assembling,
             GivingNotices notices,
-            Organisations organisations) {
-        this.organisations = organisations;
+            ListingSupplies supplies) {
+        this.supplies = supplies;
         this.notices = notices;
         this.ordering = ordering;
         this.movements = movements;
@@ -66,16 +67,18 @@ class DemoTierGoods {
         return ref;
     }
 
-    Recorded supply(List<String> codes, OrganisationId customer) {
-        return movements.record(new ShipGoods(
-                new Selection.Codes(codes.subList(0, SUPPLIED)),
-                organisations.brandParty(customer),
-                Optional.of(WORKS)));
+    Recorded supply(List<String> codes, String customerParty) {
+        return movements.record(
+                new ShipGoods(new Selection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
+    }
+
+    boolean hasShipped() {
+        return supplies.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
     void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
         ReceiveGoods receipt = new ReceiveGoods(new Selection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
-        done.until(() -> movements.check(receipt).isEmpty());
+
         DemoJourney.move(brand, movements.record(receipt), done);
         IntStream.range(0, SUPPLIED)
                 .mapToObj(at -> assembling.assemble(

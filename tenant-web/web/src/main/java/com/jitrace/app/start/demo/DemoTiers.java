@@ -8,11 +8,14 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Three brands of the demo: cells go into batteries, and those into bikes. Then the cell maker reports a lot. */
 @ApplicationScoped
 class DemoTiers {
+    private static final String AFFECTED = "WITH_BAD_CELLS";
+
     /** @param rows of its items: number, GTIN, code, link */
     private record Tier(Organisation brand, String login, Product product, List<String[]> rows) {
         List<String> codes() {
@@ -38,6 +41,11 @@ class DemoTiers {
         this.makers = makers;
         this.goods = goods;
         this.exports = exports;
+    }
+
+    /** Empty until all is made. */
+    static Optional<DemoFile.Part> affectedBike(DemoFile demo) {
+        return demo.parts.stream().filter(part -> part.state().equals(AFFECTED)).findFirst();
     }
 
     void make(DemoFile demo, DemoJourney.ChainWait done) {
@@ -67,7 +75,7 @@ class DemoTiers {
                 done);
         accounts.as(cells.login(), goods::reportFirstLot);
         accounts.issueKeys(demo);
-        DemoParts.add(demo, "WITH_BAD_CELLS", bikes.rows().subList(0, 1));
+        DemoParts.add(demo, AFFECTED, bikes.rows().subList(0, 1));
     }
 
     private Tier tier(DemoFile demo, Organisation brand, String admin, String productName, DemoJourney.ChainWait done) {
@@ -88,8 +96,9 @@ class DemoTiers {
             return true;
         });
         // the projection of its authorisation into the maker's database takes a moment
-        done.until(() ->
-                accounts.as(maker.login(), () -> goods.supply(maker.codes(), buyer)) instanceof Recorded.Waiting);
+        done.until(() -> accounts.as(maker.login(), () -> goods.supply(maker.codes(), admission.brandParty(buyer)))
+                instanceof Recorded.Waiting);
+        done.until(() -> accounts.as(maker.login(), goods::hasShipped));
         accounts.as(customer.login(), () -> {
             goods.buildIn(buyer, maker.codes(), customer.codes(), done);
             return true;

@@ -47,9 +47,7 @@ public final class DemoTour {
                 ofBrand("diversion", "MISMATCH", "flows"),
                 ofBrand("recall", "RECALLED", "recalls"),
                 item("SOLD").map(item -> new Story("owner", path(item.url()), item.claimCode(), Optional.empty())),
-                demo.parts.stream()
-                        .filter(part -> part.state().equals("WITH_BAD_CELLS"))
-                        .findFirst()
+                DemoTiers.affectedBike(demo)
                         .map(part -> new Story("part", path(part.url()), "", door("bikes-admin", "quality"))),
                 demo.packs.stream()
                         .filter(item -> item.pack().equals("battery"))
