@@ -1,7 +1,6 @@
 package com.jitrace.app.web.rest.transport;
 
 import static com.jitrace.app.web.rest.transport.TestTransport.APPLICATION;
-import static com.jitrace.app.web.rest.transport.TestTransport.drive;
 import static com.jitrace.app.web.rest.transport.TestTransport.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,13 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.rules.Ratio;
 import com.jitrace.rules.TestSize;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,29 +24,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Drivers send a point a minute, each in a request of its own, for five minutes of the test's clock; then all are anchored. Counted is the processor time
- * of this process, with clients, compiler and chain, and of the database.
+ * Drivers send a point a minute, each in a request of its own, for the quarter of an hour between two notes. Counted is the processor time of this
+ * process, with compiler and chain, and of the database. The drivers' own time is taken off.
  */
 @Tag("benchmark")
 class WaypointLoadIT {
     private static final int TRANSPORTS = TestSize.of("waypoints.transports", 1_000, 20);
-    private static final int MINUTES = 5;
+    private static final int MINUTES = 15;
     private static final int WARM_UP_MINUTES = 1;
     private static final int PENDING_SHIPMENTS_MAX = 20;
 
     private final TestBrand brand = TestBrand.fresh("Fleet");
 
     @Test
-    void aThousandShipmentsWithAPointAMinuteTakeATenthOfACore() {
+    void aThousandShipmentsWithAPointAMinuteTakeATenthOfACore() throws IOException {
         List<TestTransport> transports = open();
         List<String> links =
                 transports.stream().map(one -> one.link(brand.admin)).toList();
         send(links, 0, WARM_UP_MINUTES);
 
         Duration before = processorTime();
-        send(links, WARM_UP_MINUTES, WARM_UP_MINUTES + MINUTES);
+        Duration ofDrivers = send(links, WARM_UP_MINUTES, WARM_UP_MINUTES + MINUTES);
         TestTransport.anchor();
-        Duration used = processorTime().minus(before);
+        Duration used = processorTime().minus(before).minus(ofDrivers);
 
         assertThat(brand.admin.list(transports.getLast().path() + "/waypoints"))
                 .hasSize(WARM_UP_MINUTES + MINUTES)
@@ -78,13 +84,33 @@ class WaypointLoadIT {
         return all;
     }
 
-    private static void send(List<String> links, int fromMinute, int untilMinute) {
+    /** Returns the processor time of the drivers. */
+    private static Duration send(List<String> links, int fromMinute, int untilMinute) throws IOException {
+        URI address = TestTransport.drive(links.getFirst()).expect(200).http().uri();
+        Duration ofDrivers = Duration.ZERO;
         for (int minute = fromMinute; minute < untilMinute; minute++) {
             APPLICATION.clock().move(Duration.ofMinutes(1));
-            Body position = point(48 + minute / 100.0, 11, 0);
-            links.forEach(link -> assertThat(drive(link, position).text()).contains("\"stored\":1"));
+            Body report = Body.of("points", List.of(point(48 + minute / 100.0, 11, 0)));
+            long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            for (String link : links) {
+                assertThat(post(address, report.and("link", link))).contains("\"stored\":1");
+            }
+            ofDrivers = ofDrivers.plusNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before);
             APPLICATION.upkeep();
             APPLICATION.settle();
+        }
+        return ofDrivers;
+    }
+
+    /** On this thread alone, unlike the usual client. */
+    private static String post(URI address, Body report) throws IOException {
+        URLConnection request = address.toURL().openConnection(Proxy.NO_PROXY);
+        request.setRequestProperty("Content-Type", "application/json");
+        request.setRequestProperty("Accept", "application/json");
+        request.setDoOutput(true);
+        request.getOutputStream().write(report.json().toString().getBytes(StandardCharsets.UTF_8));
+        try (InputStream answer = request.getInputStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
