@@ -51,7 +51,7 @@ public record WayMap(
         for (int at = 1; at < way.size(); at++) {
             boolean crossesDateLine =
                     Math.abs(points.get(at).longitude() - points.get(at - 1).longitude()) > 180;
-            boolean jump = way.get(at).jumpKm() > 0;
+            boolean jump = isJump(way.get(at - 1), way.get(at));
             line.append(jump || crossesDateLine ? 'M' : 'L').append(pixels.get(at));
             if (jump) {
                 jumps.append('M').append(pixels.get(at - 1)).append('L').append(pixels.get(at));
@@ -67,6 +67,11 @@ public record WayMap(
                 pixels.getFirst(),
                 pixels.getLast(),
                 labels(points, pixels, language));
+    }
+
+    /** A jump is noted at the end that arrived later, which can be the older one. */
+    private static boolean isJump(Waypoint from, Waypoint to) {
+        return to.jumpKm() > 0 || (from.jumpKm() > 0 && from.number() > to.number());
     }
 
     private static Outline.Box frame(List<Cities.Point> points) {
