@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.link.SupplyRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -43,7 +44,7 @@ public class FollowingChanges {
                 (SELECT MAX(due_at) FROM owner_message WHERE state = 'PUSHED'), (SELECT MAX(id) FROM owner_message),
               (SELECT MAX(changed_at) FROM alert),
               (SELECT MAX(answered_at) FROM recall_answer),
-              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?), ?)""";
+              (SELECT CONCAT_WS('.', SUM(checks), SUM(IF(place = '', 0, checks - guessed))) FROM check_day WHERE epoch_day = ?), ?, ?)""";
 
     private static final String OF_OPERATORS = """
             SELECT CONCAT_WS('/',
@@ -90,6 +91,7 @@ public class FollowingChanges {
                         Sql.of(
                                 OWN,
                                 Duration.ofMillis(clock.millis()).toDays(),
+                                SupplyRows.OPEN_COUNT,
                                 Sql.joined(
                                         ", ",
                                         tables.stream()

@@ -29,6 +29,9 @@ public record SupplyRows(Session session) {
                     .map(Enum::name)
                     .toList());
 
+    /** An expression that changes when a supply begins or ends. */
+    public static final Sql OPEN_COUNT = Sql.of("(SELECT COUNT(*) FROM supply_shipment WHERE ?)", IS_OPEN);
+
     /** @param cameBack whether the customer has sent any back */
     record SupplyLine(long id, String shipment, Pairing pairs, boolean cameBack) {}
 
