@@ -80,7 +80,21 @@ public class Notifying {
         organisations
                 .partyById(party)
                 .filter(supplier -> supplier.tenant().equals(manufacturer))
-                .ifPresent(supplier -> roles(supplier.organisation(), Set.of(Role.SUPPLIER), source, named));
+                .ifPresent(supplier -> suppliersOrAdministrators(supplier.organisation(), source, named));
+    }
+
+    /** A brand can supply its own goods without anyone in the role that reads its customers' orders and claims. */
+    private void suppliersOrAdministrators(OrganisationId supplier, StoredEvent source, NewNotification news) {
+        List<String> readers = accounts.having(supplier, Set.of(Role.SUPPLIER));
+        if (readers.isEmpty()) {
+            accounts(
+                    supplier,
+                    accounts.administrators(supplier),
+                    source,
+                    new NewNotification("supply.no-reader", news.argument(), "/console/team.xhtml"));
+        } else {
+            accounts(supplier, readers, source, news);
+        }
     }
 
     private void store(

@@ -49,7 +49,8 @@ class TraceStartResolver {
     }
 
     /**
-     * An item by its code, link or name (7F3KQ/11, 7F3KQ no. 12), a batch by its reference, a lot by its label or id, or goods by the serial or lot number in
+     * An item by its code, link or name (7F3KQ/11, 7F3KQ no. 12), items by their range,
+     * a batch by its reference, a lot by its label or id, or goods by the serial or lot number in
      * their maker's records. A label names the lots of all products that have it; empty when one of several is of counted pieces, or when
      * several makers or part numbers have the number in their records.
      */
@@ -77,7 +78,16 @@ class TraceStartResolver {
 
     /** Tried last, because a lot can be called "SEALS 7". */
     private Optional<Origin> numbered(Session session, String text) {
-        return ItemNumbers.read(text).filter(ItemNumbers::isOne).flatMap(one -> item(session, one.ref(), one.first()));
+        return ItemNumbers.read(text).flatMap(some -> ofNumbers(session, text, some));
+    }
+
+    private Optional<Origin> ofNumbers(Session session, String title, ItemNumbers some) {
+        return some.isOne()
+                ? item(session, some.ref(), some.first())
+                : visible(
+                        session,
+                        title,
+                        List.of(new Origin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
     }
 
     private Optional<Origin> item(Session session, String ref, int index) {
@@ -136,19 +146,23 @@ class TraceStartResolver {
                 .map(record -> record.authorParty() + " " + record.productId())
                 .distinct()
                 .count();
-        List<Origin.Stretch> items = new ArrayList<>();
         List<Origin.Stretch> numbered = new ArrayList<>();
         records.forEach(record ->
                 join(numbered, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
         // each query would look through the thousands of records of a lot for changes
         records.forEach(session::detach);
-        for (Origin.Stretch some : numbered) {
+        return lots == 1 ? visible(session, text, numbered) : Optional.empty();
+    }
+
+    private Optional<Origin> visible(Session session, String title, List<Origin.Stretch> named) {
+        List<Origin.Stretch> items = new ArrayList<>();
+        for (Origin.Stretch some : named) {
             Run.Span span = some.span();
             Run.within(model.runs(session, some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
                     .filter(run -> !run.state().status().isEmpty())
                     .forEach(run -> join(items, new Origin.Stretch(some.ref(), run.span())));
         }
-        return lots == 1 && !items.isEmpty() ? Optional.of(new Origin(text, "", items)) : Optional.empty();
+        return items.isEmpty() ? Optional.empty() : Optional.of(new Origin(title, "", items));
     }
 
     /** Joins neighbouring runs to one range, whatever their states. */

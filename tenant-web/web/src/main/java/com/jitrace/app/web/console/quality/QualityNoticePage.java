@@ -16,7 +16,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one quality notice with the goods concerned, the steps taken and the possible ones. */
@@ -105,12 +104,15 @@ public class QualityNoticePage {
         return StandardWords.translated(notice().finding().remedy(), shell.text());
     }
 
-    public String items() {
-        List<Origin.Stretch> items = view().orElseThrow().goods().items();
-        return items.stream()
+    public List<String> items() {
+        return view().orElseThrow().goods().items().stream()
                 .limit(Goods.STRETCHES_MAX)
-                .map(some -> shell.items(some.name()))
-                .collect(Collectors.joining(", ", "", items.size() > Goods.STRETCHES_MAX ? ", …" : ""));
+                .map(Origin.Stretch::name)
+                .toList();
+    }
+
+    public boolean hasMoreItems() {
+        return view().orElseThrow().goods().items().size() > Goods.STRETCHES_MAX;
     }
 
     public List<ReachLines.Line> lines() {

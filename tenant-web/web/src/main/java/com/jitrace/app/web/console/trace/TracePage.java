@@ -89,7 +89,12 @@ public class TracePage {
 
     /** What was asked for; links name an item as programs do. */
     public String shown() {
-        return start().filter(item -> item.items().name().equals(of())).isPresent() ? shell.items(of()) : of();
+        boolean namesItems = trace().stream()
+                .flatMap(found -> found.nodes().stream())
+                .anyMatch(node -> node.depth() == 0
+                        && node.content() instanceof Node.Items some
+                        && of().startsWith(some.items().ref() + "/"));
+        return namesItems ? shell.items(of()) : of();
     }
 
     public String heading() {

@@ -180,6 +180,31 @@ class BrandToBrandIT {
     }
 
     @Test
+    void aClaimReachesAMakerWithoutSuppliersAndItsRangeCanBeTraced() {
+        Batch batteries = toBatteries.wholes(3);
+        toBatteries.deliver(cells.codes().subList(0, 3));
+        IntStream.range(0, 3).forEach(at -> toBatteries.buildIn(cells.code(at), batteries.code(at)));
+        String range = toBatteries.standIn(cells.code(0)) + "-1";
+
+        BATTERIES.admin.post(SupplyLine.notice(BATTERIES.admin, range, "MAJOR") + "/claims", Body.EMPTY);
+
+        assertThat(CELLS.admin.list("notices").getFirst().toString())
+                .contains("supply.no-reader", BATTERIES.organisation.name())
+                .doesNotContain("Bought part");
+        assertThat(BATTERIES
+                        .admin
+                        .get("trace/affected?of=" + range)
+                        .expect(200)
+                        .text()
+                        .lines()
+                        .skip(1))
+                .map(line -> line.substring(0, line.indexOf(',')))
+                .containsExactly(batteries.ref() + "/0", batteries.ref() + "/1");
+        assertThat(CELLS.admin.get("trace/affected?of=" + range).text()).doesNotContain(batteries.ref());
+        BIKES.admin.get("trace/affected?of=" + range).expect(404);
+    }
+
+    @Test
     void theMakersValuesAndPassportFollowItsPartExceptConfidentialOnes() {
         Body voltage =
                 Body.of("name", "voltage").and("nominal", "36").and("unit", "V").and("required", false);
