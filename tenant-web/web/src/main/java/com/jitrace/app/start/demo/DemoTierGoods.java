@@ -20,14 +20,13 @@ import com.jitrace.app.supply.quality.Severity;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Makes, supplies and builds in the goods of the demo's tiers, for the signed-in administrator. */
 @ApplicationScoped
 class DemoTierGoods {
-    /** The first two items of each batch. */
-    private static final String FIRST_LOT = "L-101";
 
     private static final int ITEMS = 6;
     private static final int SUPPLIED = 3;
@@ -58,11 +57,12 @@ class DemoTierGoods {
         String ref = DemoJourney.order(ordering, brand, product.id(), ITEMS, done);
         DemoJourney.move(
                 brand,
-                movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), FIRST_LOT, Optional.of(WORKS))),
+                movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
                 done);
         DemoJourney.move(
                 brand,
-                movements.record(new ReleaseGoods(new Selection.Range(ref, 2, ITEMS - 1), "L-102", Optional.of(WORKS))),
+                movements.record(
+                        new ReleaseGoods(new Selection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
                 done);
         return ref;
     }
@@ -93,14 +93,19 @@ class DemoTierGoods {
         return movements.record(new SellGoods(new Selection.Codes(List.of(code)), WORKS));
     }
 
-    GivingNotices.Given reportFirstLot() {
+    GivingNotices.Given reportFirstLot(Product product) {
         GivingNotices.Outcome outcome = notices.give(
-                FIRST_LOT,
+                lot(product, 1),
                 new FaultDescription(
                         "Cells of this lot can overheat while charging.", "Stop using them.", Severity.CRITICAL));
         if (outcome instanceof GivingNotices.Given given) {
             return given;
         }
         throw new IllegalStateException("the demo's notice was not given: " + outcome);
+    }
+
+    /** Each tier has labels of its own, because a customer knows its supplier's too. */
+    private static String lot(Product product, int number) {
+        return product.name().substring(0, 3).toUpperCase(Locale.ROOT) + "-10" + number;
     }
 }

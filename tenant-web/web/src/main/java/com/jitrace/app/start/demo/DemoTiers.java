@@ -73,7 +73,7 @@ class DemoTiers {
                 bikes.brand().id(),
                 accounts.as(bikes.login(), () -> goods.sell(bikes.codes().getFirst())),
                 done);
-        accounts.as(cells.login(), goods::reportFirstLot);
+        accounts.as(cells.login(), () -> goods.reportFirstLot(cells.product()));
         accounts.issueKeys(demo);
         DemoParts.add(demo, AFFECTED, bikes.rows().subList(0, 1));
     }
