@@ -52,7 +52,7 @@ record BatchFlags(
     boolean isSupplied(Session session, IssuedItem item, ItemState state) {
         return anySupplied
                 && state.status().equals(ItemState.SOLD)
-                && new SupplyLinks(session).isSupplied(item.ref(), item.index());
+                && new SupplyLinks(session).standInOf(item.ref(), item.index()).isPresent();
     }
 
     List<String> homes() {

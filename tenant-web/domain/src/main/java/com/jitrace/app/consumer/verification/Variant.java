@@ -39,7 +39,8 @@ record Variant(String key, String colour) {
             case MATCH, YOURS -> new Variant(state, "green");
             case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
             case MISMATCH -> mismatch(verdict);
-            case SOLD -> sold(verdict);
+            case SOLD ->
+                verdict.isSaid(VerdictRules.CUSTOMER_RECALLED) ? new Variant("SOLD.recalled", "red") : sold(verdict);
             case OPEN -> open(verdict);
         };
     }

@@ -23,6 +23,7 @@ class VerdictReader {
     private final CodeLookup codeLookup;
     private final ItemFactsReader factsReader;
     private final ProofDataReader proofReader;
+    private final CustomerRecalls customerRecalls;
 
     @Inject
     VerdictReader(
@@ -30,7 +31,9 @@ class VerdictReader {
             Organisations organisations,
             CodeLookup codeLookup,
             ItemFactsReader factsReader,
-            ProofDataReader proofReader) {
+            ProofDataReader proofReader,
+            CustomerRecalls customerRecalls) {
+        this.customerRecalls = customerRecalls;
         this.databases = databases;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
@@ -58,7 +61,7 @@ class VerdictReader {
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(session, item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
-                verdict(found, brand, asked.region()),
+                customerRecalls.addTo(verdict(found, brand, asked.region())),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }

@@ -35,6 +35,7 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String CONSUMED = "status.consumed";
     static final String SOLD = "status.sold";
     static final String SUPPLIED = "status.supplied";
+    static final String CUSTOMER_RECALLED = "status.customer-recalled";
 
     /** The place is outside the item's way, but goods get there in ordinary ways too. */
     static final String OTHER_REGION = "place.other-region";

@@ -1,10 +1,12 @@
 package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Ranges;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -56,14 +58,16 @@ public record Pairing(String ref, Ranges items, String standInRef, BitSet takenB
         return originalsOf(standInsOf(any -> true));
     }
 
-    boolean isSupplied(int original) {
+    /** Empty for other items, and once the pair has ended. */
+    Optional<ItemName> standInOf(int original) {
         int before = 0;
         for (Ranges.Range range : items.ranges()) {
             if (range.first() <= original && original <= range.last()) {
-                return !takenBack.get(before + original - range.first());
+                return Optional.of(new ItemName(standInRef, before + original - range.first()))
+                        .filter(standIn -> !takenBack.get(standIn.index()));
             }
             before += range.count();
         }
-        return false;
+        return Optional.empty();
     }
 }

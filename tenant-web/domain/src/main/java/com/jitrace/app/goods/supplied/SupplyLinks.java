@@ -3,9 +3,11 @@ package com.jitrace.app.goods.supplied;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.ItemName;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** The pairings of a brand's items, in the caller's session on its database. A party is the sender's at the customer. */
@@ -48,8 +50,10 @@ public record SupplyLinks(Session session) {
                 .execute(session);
     }
 
-    public boolean isSupplied(String ref, int index) {
-        return where(overlapping(ref, new Run.Span(index, index))).stream().anyMatch(pairs -> pairs.isSupplied(index));
+    public Optional<ItemName> standInOf(String ref, int index) {
+        return where(overlapping(ref, new Run.Span(index, index))).stream()
+                .flatMap(pairs -> pairs.standInOf(index).stream())
+                .findFirst();
     }
 
     /** Those of these items that are with a customer, and perhaps their neighbours. */

@@ -91,6 +91,10 @@ class BrandToBrandIT {
                 .forEach(BIKES::approve);
         assertThat(IntStream.range(0, 3).mapToObj(bikes::state)).containsExactly("RECALLED", "SOLD", "RECALLED");
         assertThat(workshop.get("notices").text()).contains("quality.recalled-inside");
+        assertThat(IntStream.range(0, 6)
+                        .filter(battery ->
+                                batteries.verdict(battery).toString().contains("Do not use it. Ask the shop")))
+                .containsExactly(1, 2, 3);
 
         CELLS.admin.post(atCells + "/all-clears", Body.EMPTY).expect(204);
         assertThat(toScooters.held()).isEmpty();

@@ -1,0 +1,54 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Shows a manufacturer's recall of a supplied part on the part's own page, because the buyer of a spare has no other label to scan. */
+@ApplicationScoped
+class CustomerRecalls {
+    private final Databases databases;
+    private final CodeLookup codeLookup;
+    private final ReadModel model;
+
+    @Inject
+    CustomerRecalls(Databases databases, CodeLookup codeLookup, ReadModel model) {
+        this.databases = databases;
+        this.codeLookup = codeLookup;
+        this.model = model;
+    }
+
+    /** The state stays, because the item's proof has only its own entries. Call it outside transactions. */
+    Verdict addTo(Verdict verdict) {
+        return verdict.isSaid(VerdictRules.SUPPLIED)
+                        && verdict.item()
+                                .filter(item -> isRecalledByCustomer(item.batch(), item.index()))
+                                .isPresent()
+                ? verdict.with(
+                        verdict.state(),
+                        new Verdict.Reason(
+                                Verdict.Question.STATUS, Verdict.Answer.DIFFERS, VerdictRules.CUSTOMER_RECALLED, ""))
+                : verdict;
+    }
+
+    /** A customer may have supplied it to the next. */
+    private boolean isRecalledByCustomer(IssuedBatch batch, int index) {
+        return databases
+                .read(batch.brand(), session -> new SupplyLinks(session).standInOf(batch.ref(), index))
+                .flatMap(standIn -> codeLookup
+                        .findBatch(standIn.batch())
+                        .filter(theirs ->
+                                isRecalled(theirs, standIn.index()) || isRecalledByCustomer(theirs, standIn.index())))
+                .isPresent();
+    }
+
+    private boolean isRecalled(IssuedBatch batch, int index) {
+        return !databases
+                .read(batch.brand(), session -> model.recalls(session, batch.productId(), batch.ref(), index))
+                .isEmpty();
+    }
+}
