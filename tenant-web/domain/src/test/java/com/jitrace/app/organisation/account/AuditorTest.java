@@ -97,6 +97,7 @@ class AuditorTest {
                         "refused",
                         "standings",
                         "label",
+                        "has",
                         "lambda")
                 .stream()
                 .noneMatch(reading -> name.equals(reading) || name.startsWith(reading + "$"));
