@@ -1,6 +1,5 @@
 package com.jitrace.app.web.epcis;
 
-
 import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.epcis;
 
-
 import static com.jitrace.app.web.epcis.TestEpcis.aggregation;
 import static com.jitrace.app.web.epcis.TestEpcis.counts;
 import static com.jitrace.app.web.epcis.TestEpcis.document;
