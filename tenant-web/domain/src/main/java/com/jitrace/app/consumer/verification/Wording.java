@@ -137,7 +137,7 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
     public String recorded() {
-        return verdict.state() == State.SOLD
+        return verdict.state() == State.SOLD && !verdict.isSaid(VerdictRules.CUSTOMER_RECALLED)
                 ? text.say("verdict." + Variant.ofSale(verdict).key() + ".head", sale())
                 : headline();
     }

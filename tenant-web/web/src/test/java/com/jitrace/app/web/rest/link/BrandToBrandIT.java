@@ -92,8 +92,7 @@ class BrandToBrandIT {
         assertThat(IntStream.range(0, 3).mapToObj(bikes::state)).containsExactly("RECALLED", "SOLD", "RECALLED");
         assertThat(workshop.get("notices").text()).contains("quality.recalled-inside");
         assertThat(IntStream.range(0, 6)
-                        .filter(battery ->
-                                batteries.verdict(battery).toString().contains("Do not use it. Ask the shop")))
+                        .filter(battery -> page(batteries, battery).contains("Do not use it. Ask the shop")))
                 .containsExactly(1, 2, 3);
 
         CELLS.admin.post(atCells + "/all-clears", Body.EMPTY).expect(204);
@@ -250,11 +249,14 @@ class BrandToBrandIT {
         CELLS.admin.post("packs/battery", Body.of("enabled", true)).expect(200);
         CELLS.admin.record(
                 "passports", Body.of("subject", cells.gtin()).and("values", Body.of("category", "LMTBattery")));
-        assertThat(ApiClient.VISITOR
-                        .with("Accept", "text/html")
-                        .get("/01/" + batteries.gtin() + "/21/" + batteries.code(0))
-                        .text())
-                .contains("/passport/01/" + cells.gtin() + "/21/" + code);
+        assertThat(page(batteries, 0)).contains("/passport/01/" + cells.gtin() + "/21/" + code);
+    }
+
+    private static String page(Batch items, int index) {
+        return ApiClient.VISITOR
+                .with("Accept", "text/html")
+                .get("/01/" + items.gtin() + "/21/" + items.code(index))
+                .text();
     }
 
     private static String firstWarning(SupplyLine line) {
