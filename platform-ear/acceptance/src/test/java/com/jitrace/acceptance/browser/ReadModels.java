@@ -17,7 +17,7 @@ final class ReadModels {
         void run() throws Exception;
     }
 
-    /** Runs the checks while a table of every read model is missing, as after a failed restore. */
+    /** Runs the checks while a table that each verdict reads is missing, as after a failed restore. */
     static void outOfReach(Platform product, Doing doing) throws Exception {
         List<String> databases = new ArrayList<>();
         var server = product.database();
@@ -27,15 +27,15 @@ final class ReadModels {
                         server.administrator().password());
                 Statement statement = connection.createStatement()) {
             var tables = statement.executeQuery(
-                    "SELECT table_schema FROM information_schema.tables WHERE table_name = 'rm_cursor'");
+                    "SELECT table_schema FROM information_schema.tables WHERE table_name = 'item_check_sum'");
             while (tables.next()) {
                 databases.add(tables.getString(1));
             }
-            rename(statement, databases, "rm_cursor", "rm_cursor_away");
+            rename(statement, databases, "item_check_sum", "item_check_sum_away");
             try {
                 doing.run();
             } finally {
-                rename(statement, databases, "rm_cursor_away", "rm_cursor");
+                rename(statement, databases, "item_check_sum_away", "item_check_sum");
             }
         }
     }

@@ -13,6 +13,7 @@ import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.KnownJourneys;
 import com.jitrace.app.sync.readmodel.KnownRights;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,13 +61,14 @@ class ItemFactsReader {
     Gathered gather(
             Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
         List<Outbox.OnTheWay> pending = freshness.pending(session, item);
-        ReadModel.StateAtCursor current = model.stateAtCursor(session, item.ref(), item.index());
+        KnownJourneys.ItemAtCursor recorded = history.recorded(session, item, progress);
+        ReadModel.StateAtCursor current = recorded.current();
         ItemState state = current.state();
         Cursor cursor = current.cursor();
         BatchFactsReader.BatchFacts batch = batches.of(session, item, cursor);
         BatchFactsReader.LotFacts lot = batches.lot(session, state.lot());
         Optional<Product> product = batch.product();
-        ItemHistoryReader.Journey opened = history.journey(session, item, brandParty, cursor);
+        ItemHistoryReader.Journey opened = history.journey(session, recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
         KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);

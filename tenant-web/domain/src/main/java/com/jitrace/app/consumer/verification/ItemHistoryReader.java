@@ -3,16 +3,19 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.KnownJourneys;
 import com.jitrace.app.sync.readmodel.KnownRecalls;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -26,13 +29,15 @@ import org.hibernate.Session;
 /** Reads an item's journey, sale and recall, with the texts that the chain has only as hashes. */
 @ApplicationScoped
 class ItemHistoryReader {
-    private final ReadModel model;
     private final KnownRecalls recalls;
     private final Documents documents;
+    private final KnownJourneys journeys;
+    private final QueryCache cache;
 
     @Inject
-    ItemHistoryReader(ReadModel model, KnownRecalls recalls, Documents documents) {
-        this.model = model;
+    ItemHistoryReader(KnownRecalls recalls, Documents documents, KnownJourneys journeys, QueryCache cache) {
+        this.cache = cache;
+        this.journeys = journeys;
         this.recalls = recalls;
         this.documents = documents;
     }
@@ -40,18 +45,21 @@ class ItemHistoryReader {
     /** @param openings of the steps' commitments by commitment, unless they were erased */
     record Journey(List<Verdict.Step> steps, Map<String, Opening> openings) {}
 
-    /** The steps up to the cursor; a block that is projected meanwhile is left out. */
-    Journey journey(Session session, IssuedItem item, String brandParty, Cursor cursor) {
-        List<ItemEvent> events = model.journey(session, item.ref(), item.index()).stream()
-                .filter(event -> event.height() <= cursor.height())
-                .toList();
+    KnownJourneys.ItemAtCursor recorded(Session session, IssuedItem item, ProjectionProgress.Progress progress) {
+        return journeys.of(session, item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
+    }
+
+    Journey journey(Session session, List<ItemEvent> events, String brandParty) {
         List<String> commitments = events.stream()
                 .map(ItemEvent::opening)
                 .filter(opening -> !opening.isEmpty())
                 .distinct()
                 .toList();
-        Map<String, Opening> openings = Opening.read(session, commitments).stream()
-                .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+        Map<String, Opening> openings =
+                cache
+                        .get(session, Opening.OF_COMMITMENTS, commitments, () -> Opening.read(session, commitments))
+                        .stream()
+                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
         List<Verdict.Step> steps = new ArrayList<>();
         String region = events.stream()
                 .map(ItemEvent::region)

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.document;
 
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
@@ -14,6 +15,8 @@ import org.hibernate.Session;
 @Entity
 @Table(name = "opening")
 public class Opening {
+    public static final QueryCache.Query<List<Opening>> OF_COMMITMENTS = new QueryCache.Query<>("opening");
+
     @Id
     private String commitment;
 

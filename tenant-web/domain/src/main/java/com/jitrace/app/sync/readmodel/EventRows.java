@@ -19,6 +19,17 @@ public record EventRows(Session session) {
     /** Enough for the largest batch. */
     private static final int LEVEL_MAX = 7;
 
+    /** Steps below this level are short: they have up to {@link #SHORT_ITEMS_MAX} items. */
+    private static final int LONG_LEVEL_MIN = 2;
+
+    private static final int SHORT_ITEMS_MAX = 1 << (BITS_PER_LEVEL * (LONG_LEVEL_MIN - 1));
+
+    record MovedItems(long leafIndex, String ref, int firstIndex, int lastIndex) {
+        boolean areFew() {
+            return lastIndex - firstIndex < SHORT_ITEMS_MAX;
+        }
+    }
+
     public void insert(List<ItemEvent> events) {
         Sql.insert(
                 session,
@@ -29,19 +40,49 @@ public record EventRows(Session session) {
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
     List<ItemEvent> of(String ref, int index, int rowsMax) {
-        List<Sql> levels = IntStream.rangeClosed(0, LEVEL_MAX)
+        return overlapping(ref, new Run.Span(index, index), 0, rowsMax);
+    }
+
+    /** The long steps that concern any of these items, oldest first. */
+    List<ItemEvent> longSteps(String ref, Run.Span items, int rowsMax) {
+        return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
+    }
+
+    /** The items of the short steps in or just before this span. */
+    List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
+        return Sql.of(
+                        "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_item) WHERE ref = ? AND first_index BETWEEN ? AND ? AND last_index - first_index < ? LIMIT ?",
+                        ref,
+                        items.first() - SHORT_ITEMS_MAX,
+                        items.last(),
+                        SHORT_ITEMS_MAX,
+                        rowsMax)
+                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
+    }
+
+    /** The items of the steps after a log index, in its order. */
+    List<MovedItems> movedAfter(long leaf, int rowsMax) {
+        return Sql.of(
+                        "SELECT leaf_index, ref, first_index, last_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
+                        leaf,
+                        rowsMax)
+                .list(session, MovedItems.class);
+    }
+
+    private List<ItemEvent> overlapping(String ref, Run.Span items, int levelMin, int rowsMax) {
+        List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
                 .mapToObj(level -> Sql.of(
                         "span_level = ? AND first_index BETWEEN ? AND ?",
                         level,
-                        index + 1 - (1 << (BITS_PER_LEVEL * level)),
-                        index))
+                        items.first() + 1 - (1 << (BITS_PER_LEVEL * level)),
+                        items.last()))
                 .toList();
         return Sql.of(
                         "SELECT " + COLUMNS
                                 + " FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (?) AND last_index >= ? ORDER BY leaf_index, part LIMIT ?",
                         ref,
                         Sql.joined(" OR ", levels),
-                        index,
+                        items.first(),
                         rowsMax)
                 .list(session, EventRows::read);
     }

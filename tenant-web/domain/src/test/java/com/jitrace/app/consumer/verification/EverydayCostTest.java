@@ -20,7 +20,7 @@ class EverydayCostTest {
     private final TestChannel channel = TestChannel.of("Counted");
 
     @Test
-    void aVerdictReadsOnlyItsItemsStateJourneyAndChecks() {
+    void aVerdictReadsOnlyItsItemsChecks() {
         String code = channel.code(1);
         verifying.verifyToProve(Optional.empty(), channel.code(0), Optional.empty());
 
@@ -31,7 +31,7 @@ class EverydayCostTest {
                 .isEqualTo(State.OPEN));
 
         long ofTheCounter = application.count(() -> {}).statements();
-        assertThat(work.statements() - ofTheCounter).isEqualTo(3);
+        assertThat(work.statements() - ofTheCounter).isEqualTo(1);
     }
 
     @Test

@@ -49,7 +49,10 @@ class LargeListsIT {
         supplier.authorise(TestPartner.scope("receive", "ship"));
         supplier.holds(PARTS.all());
         supplier.delivers(PARTS.all());
-        earlyVerdict = verdict(100);
+        // an item that has moved alone is read from the tables, not from a cache
+        GATE.scan(PARTS.code(101));
+        GATE.scan(PARTS.code(105));
+        earlyVerdict = verdict(101);
         earlyScan = scan(102);
         earlyPage = page();
         List<Body> scans = PARTS.codes().subList(0, 100).stream()
@@ -91,7 +94,7 @@ class LargeListsIT {
 
     @Test
     void aVerdictCostsNoMoreWithMuchData() {
-        assertNoDearer("verdict", earlyVerdict, verdict(104), MORE_ROWS_MAX);
+        assertNoDearer("verdict", earlyVerdict, verdict(105), MORE_ROWS_MAX);
     }
 
     @Test
@@ -116,7 +119,7 @@ class LargeListsIT {
         // pending decisions of another test would cost a query
         APPLICATION.settle();
         PARTS.verdict(item);
-        return APPLICATION.count(() -> assertThat(PARTS.acts(item + 1)).endsWith("ship"));
+        return APPLICATION.count(() -> assertThat(PARTS.acts(item)).contains("ship", "receive"));
     }
 
     private static DatabaseWork scan(int item) {

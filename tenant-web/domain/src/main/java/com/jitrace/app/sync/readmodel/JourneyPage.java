@@ -1,0 +1,68 @@
+package com.jitrace.app.sync.readmodel;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The steps of {@link #ITEMS} neighbouring items of a batch.
+ *
+ * @param shared the steps of many items, oldest first
+ * @param apart the items that have further steps, counted from the first one; never changed
+ * @param states by the steps that lead to them
+ */
+record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<ItemEvent.Id>, ItemState> states) {
+    static final int ITEMS = 16_384;
+
+    private static final int SHARED_STEPS_MAX = 512;
+    private static final int SHORT_STEPS_MAX = 8_192;
+
+    /** An estimate, with the states that begin or end at it. */
+    private static final int BYTES_PER_STEP = 2_500;
+
+    /** If it has too many steps, all its items are apart. */
+    static JourneyPage read(EventRows rows, String ref, int number) {
+        Run.Span items = new Run.Span(number * ITEMS, (number + 1) * ITEMS - 1);
+        List<ItemEvent> shared = rows.longSteps(ref, items, SHARED_STEPS_MAX);
+        List<Run.Span> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
+        boolean crowded = shared.size() == SHARED_STEPS_MAX || apart.size() == SHORT_STEPS_MAX;
+        return new JourneyPage(items.first(), crowded ? List.of() : shared, new BitSet(), new ConcurrentHashMap<>())
+                .without(crowded ? List.of(items) : apart);
+    }
+
+    /** The same page, with these items apart. */
+    JourneyPage without(List<Run.Span> items) {
+        BitSet more = (BitSet) apart.clone();
+        items.forEach(span -> more.set(
+                Math.clamp((long) span.first() - first, 0, ITEMS), Math.clamp(span.last() + 1L - first, 0, ITEMS)));
+        return new JourneyPage(first, shared, more, states);
+    }
+
+    Optional<KnownJourneys.ItemAtCursor> find(int index, Cursor cursor) {
+        if (apart.get(index - first)) {
+            return Optional.empty();
+        }
+        List<ItemEvent> steps = shared.stream()
+                .filter(step -> step.first() <= index && index <= step.last() && step.height() <= cursor.height())
+                .toList();
+        return Optional.ofNullable(states.get(ids(steps)))
+                .map(state -> new KnownJourneys.ItemAtCursor(new ReadModel.StateAtCursor(state, cursor), steps));
+    }
+
+    /** A brand sees each step of its items, so equal steps lead to equal states. */
+    void learn(int index, KnownJourneys.ItemAtCursor item) {
+        if (!apart.get(index - first)) {
+            states.put(ids(item.steps()), item.current().state());
+        }
+    }
+
+    int bytes() {
+        return ITEMS / Byte.SIZE + (shared.size() + 1) * BYTES_PER_STEP;
+    }
+
+    private static List<ItemEvent.Id> ids(List<ItemEvent> steps) {
+        return steps.stream().map(ItemEvent::id).toList();
+    }
+}
