@@ -42,6 +42,12 @@ public record DemoPartsWalk(SharedSite site) {
                                         .text("/api/v1/quality-notices")
                                         .contains("CRITICAL")))
                 .isTrue();
+        Client bikes = Client.of(site.url(), "bikes-admin");
+        assertThat(bikes.text("/api/v1/transports")).contains("Example Freight", "51.05");
+        assertThat(codes("WITH_BAD_CELLS"))
+                .hasSize(2)
+                .allSatisfy(bike ->
+                        assertThat(bikes.text("/api/v1/trace/back?of=" + bike)).contains("BAT-101"));
     }
 
     private List<String> codes(String state) {

@@ -65,14 +65,13 @@ class DemoAdmission {
         });
     }
 
-    /** By the brand's administrator with this login; returns the supplier's party. */
-    String admitSupplier(String login, OrganisationId brand, OrganisationId supplier, DemoJourney.ChainWait done) {
-        PartnerForm form =
-                new PartnerForm("", "", supplier.value(), Preset.SUPPLIER.name(), "DE", PartnerForm.USUAL_DAYS, false);
+    /** By the brand's administrator with this login; returns the partner's party. */
+    String admit(String login, OrganisationId brand, OrganisationId partner, Preset kind, DemoJourney.ChainWait done) {
+        PartnerForm form = new PartnerForm("", "", partner.value(), kind.name(), "DE", PartnerForm.USUAL_DAYS, false);
         if (accounts.as(login, () -> partners.admit("", form)) instanceof AdmittingPartners.Admitted admitted) {
             done.untilFinal(brand, admitted.submission());
         }
-        return organisations.findParty(supplier, brand).orElseThrow().id();
+        return organisations.findParty(partner, brand).orElseThrow().id();
     }
 
     /** Signs no other proposal, because the demo may already be in use. */
@@ -112,6 +111,10 @@ class DemoAdmission {
                     .forEach(view -> done.untilFinal(home, view.outboxId()));
             return true;
         });
+    }
+
+    OrganisationId registerPartner(String name) {
+        return organisations.register(Organisation.Kind.PARTNER, name, null, "").id();
     }
 
     String brandParty(OrganisationId brand) {

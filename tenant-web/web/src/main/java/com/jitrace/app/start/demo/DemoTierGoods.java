@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 class DemoTierGoods {
 
     private static final int ITEMS = 6;
-    private static final int SUPPLIED = 3;
+    static final int SUPPLIED = 4;
     private static final PlaceInput WORKS = new PlaceInput("DE-SN", "Dresden");
 
     private final OrderingCodes ordering;
@@ -76,11 +76,14 @@ class DemoTierGoods {
         return supplies.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
-    void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
+    void receive(OrganisationId brand, List<String> parts, DemoJourney.ChainWait done) {
         ReceiveGoods receipt = new ReceiveGoods(new Selection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
 
         DemoJourney.move(brand, movements.record(receipt), done);
-        IntStream.range(0, SUPPLIED)
+    }
+
+    void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
+        IntStream.range(0, parts.size())
                 .mapToObj(at -> assembling.assemble(
                         new AssemblingItems.Scanned(items.get(at), List.of(parts.get(at)), List.of()),
                         true,
@@ -89,8 +92,8 @@ class DemoTierGoods {
                 .forEach(recorded -> DemoJourney.move(brand, recorded, done));
     }
 
-    Recorded sell(String code) {
-        return movements.record(new SellGoods(new Selection.Codes(List.of(code)), WORKS));
+    Recorded sell(List<String> codes) {
+        return movements.record(new SellGoods(new Selection.Codes(codes), WORKS));
     }
 
     GivingNotices.Given reportFirstLot(Product product) {

@@ -1,0 +1,62 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Locale;
+import java.util.Set;
+
+/** Opens the demo's tiers, and ships one's goods to the next. */
+@ApplicationScoped
+class DemoSupplyChain {
+    private final DemoAdmission admission;
+    private final DemoAccounts accounts;
+    private final DemoMakers makers;
+    private final DemoTierGoods goods;
+    private final DemoExport exports;
+
+    @Inject
+    DemoSupplyChain(
+            DemoAdmission admission,
+            DemoAccounts accounts,
+            DemoMakers makers,
+            DemoTierGoods goods,
+            DemoExport exports) {
+        this.admission = admission;
+        this.accounts = accounts;
+        this.makers = makers;
+        this.goods = goods;
+        this.exports = exports;
+    }
+
+    /** @param trade like "Cells"; it names the brand, its domain and its administrators */
+    DemoTier open(DemoFile demo, String trade, String prefix, String productName, DemoJourney.ChainWait done) {
+        String word = trade.toLowerCase(Locale.ROOT);
+        Organisation brand = admission.admitBrand("Example " + trade, word + ".example", prefix, done);
+        String admin = word + "-admin";
+        accounts.open(demo, brand.id(), admin, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER));
+        accounts.open(demo, brand.id(), admin + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        String login = admin + "@demo";
+        Product product = accounts.as(login, () -> makers.product(brand, 1, productName, done));
+        String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
+        return new DemoTier(brand, login, product, exports.lines(admin, ref, accounts::as, done));
+    }
+
+    void ship(DemoTier maker, DemoTier customer, DemoJourney.ChainWait done) {
+        OrganisationId buyer = customer.brand().id();
+        String party = admission.admit(customer.login(), buyer, maker.brand().id(), Preset.SUPPLIER, done);
+        accounts.as(customer.login(), () -> {
+            makers.buy(customer.brand(), party, maker.product(), customer.product(), done);
+            return true;
+        });
+        // the projection of its authorisation into the maker's database takes a moment
+        done.until(() -> accounts.as(maker.login(), () -> goods.supply(maker.codes(), admission.brandParty(buyer)))
+                instanceof Recorded.Waiting);
+        done.until(() -> accounts.as(maker.login(), goods::hasShipped));
+    }
+}
