@@ -140,4 +140,21 @@ public final class TestBrand {
                 gtin,
                 serials);
     }
+
+    public List<String> hiddenCodes(Batch batch) {
+        String approval = admin.post("batches/" + batch.ref() + "/exports", Body.of("format", "csv"))
+                .expect(202)
+                .object()
+                .getString("approval");
+        String link = admin.post("exports/" + approve(approval) + "/links", Body.EMPTY)
+                .object()
+                .getString("href");
+        return admin.get(link)
+                .expect(200)
+                .text()
+                .lines()
+                .skip(1)
+                .map(line -> line.substring(line.lastIndexOf(',') + 1))
+                .toList();
+    }
 }

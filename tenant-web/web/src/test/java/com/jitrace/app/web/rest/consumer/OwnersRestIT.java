@@ -7,9 +7,9 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.OwnerKey;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.chain.entry.Claim;
 import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.entry.Transfer;
 import com.jitrace.chain.merkle.Hash;
@@ -18,7 +18,6 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ class OwnersRestIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.shared();
     private static final Batch BAGS = BRAND.released(BRAND.product("Owned bag"), 4);
-    private static final List<String> HIDDEN_CODES = hiddenCodes();
+    private static final List<String> HIDDEN_CODES = BRAND.hiddenCodes(BAGS);
     private static final ApiClient PHONE = ApiClient.VISITOR;
 
     @Test
@@ -208,42 +207,6 @@ class OwnersRestIT {
         BRAND.admin.get("recalls/owners").expect(200);
     }
 
-    private static OwnerKey claimed(int index) {
-        OwnerKey owner = OwnerKey.of(BAGS.code(index));
-        OwnableItem item = owner.item();
-        Body hidden = Body.of("inner", HIDDEN_CODES.get(index));
-        PHONE.post(path(index, "claims/checks"), hidden).expect(204);
-        String sig =
-                owner.sign(Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), owner.key(), item.sequence())));
-        String today = LocalDate.now(APPLICATION.clock()).toString();
-        PHONE.post(
-                        path(index, "claims"),
-                        hidden.and("k", owner.key()).and("sig", sig).in("DE-HH").and("day", today))
-                .expect(202);
-        APPLICATION.settleAndPublish();
-        return owner;
-    }
-
-    private static List<String> hiddenCodes() {
-        String approval = BRAND.admin
-                .post("batches/" + BAGS.ref() + "/exports", Body.of("format", "csv"))
-                .expect(202)
-                .object()
-                .getString("approval");
-        String link = BRAND.admin
-                .post("exports/" + BRAND.approve(approval) + "/links", Body.EMPTY)
-                .object()
-                .getString("href");
-        return BRAND.admin
-                .get(link)
-                .expect(200)
-                .text()
-                .lines()
-                .skip(1)
-                .map(line -> line.substring(line.lastIndexOf(',') + 1))
-                .toList();
-    }
-
     private static String path(int index, String call) {
         return "items/" + "0".repeat(14) + "/" + BAGS.code(index) + "/" + call;
     }
@@ -252,5 +215,9 @@ class OwnersRestIT {
         String encoded = new String(jwt, StandardCharsets.US_ASCII).split("\\.")[1];
         return Json.createReader(new ByteArrayInputStream(Base64.getUrlDecoder().decode(encoded)))
                 .readObject();
+    }
+
+    private static OwnerKey claimed(int index) {
+        return OwnerKey.claimed(BAGS.code(index), HIDDEN_CODES.get(index));
     }
 }

@@ -9,6 +9,7 @@ import com.jitrace.app.web.rest.TestGate;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.OwnerKey;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
@@ -52,6 +53,10 @@ class BrandToBrandIT {
         Batch bikes = toBikes.wholes(3);
         Map.of(0, 1, 1, 2, 2, 4).forEach((bike, battery) -> toBikes.buildIn(batteries.code(battery), bikes.code(bike)));
         BIKES.admin.record("sales", bikes.all().in("DE-HH"));
+        List<String> hidden = BIKES.hiddenCodes(bikes);
+        List<OwnerMailbox> owners = IntStream.range(0, 3)
+                .mapToObj(bike -> OwnerMailbox.of(OwnerKey.claimed(bikes.code(bike), hidden.get(bike))))
+                .toList();
         ApiClient workshop = workshopWith(batteries.code(3), batteries.code(5));
         swap(workshop, bikes.code(1), batteries.code(2), batteries.code(5));
         swap(workshop, bikes.code(2), batteries.code(4), batteries.code(3));
@@ -90,6 +95,11 @@ class BrandToBrandIT {
                 .getValuesAs(JsonString::getString)
                 .forEach(BIKES::approve);
         assertThat(IntStream.range(0, 3).mapToObj(bikes::state)).containsExactly("RECALLED", "SOLD", "RECALLED");
+        assertThat(owners)
+                .map(owner -> owner.letters().stream()
+                        .filter(letter -> letter.contains("Can catch fire"))
+                        .count())
+                .containsExactly(1L, 0L, 1L);
         assertThat(workshop.get("notices").text()).contains("quality.recalled-inside");
         assertThat(IntStream.range(0, 6)
                         .filter(battery -> page(batteries, battery).contains("Do not use it. Ask the shop")))
