@@ -113,7 +113,7 @@ final class BatchCodes {
     static boolean isInnerForm(String typed) {
         String text = CrockfordBase32.tidy(typed);
         return text.length() == INNER_SYMBOLS + 1
-                && text.chars().allMatch(symbol -> CrockfordBase32.value((char) symbol) != CrockfordBase32.NONE)
+                && CrockfordBase32.areSymbols(text)
                 && CrockfordBase32.check(text.substring(0, INNER_SYMBOLS)) == text.charAt(INNER_SYMBOLS);
     }
 

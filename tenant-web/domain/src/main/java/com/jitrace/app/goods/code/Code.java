@@ -52,7 +52,7 @@ public record Code(String value) {
 
     private static boolean wellFormed(String text) {
         return text.length() == LENGTH
-                && text.chars().allMatch(c -> CrockfordBase32.value((char) c) != CrockfordBase32.NONE)
+                && CrockfordBase32.areSymbols(text)
                 && CrockfordBase32.check(text.substring(0, LENGTH - 1)) == text.charAt(LENGTH - 1);
     }
 

@@ -24,6 +24,15 @@ final class CrockfordBase32 {
         return symbol < VALUE.length ? VALUE[symbol] : NONE;
     }
 
+    static boolean areSymbols(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (value(text.charAt(i)) == NONE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     static char symbol(int value) {
         return ALPHABET.charAt(value);
     }

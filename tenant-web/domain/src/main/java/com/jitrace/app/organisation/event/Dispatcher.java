@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hibernate.Session;
@@ -92,17 +92,15 @@ class Dispatcher implements BackgroundWork, Chore {
     /** Delivers one event even without budget, so that a slow subscriber does not starve the next. True if more are due. */
     boolean deliver(Turn turn, Subscriber subscriber) {
         OrganisationId organisation = turn.organisation();
-        Optional<Subscription.Due> next = databases.of(
+        List<Subscription.Due> next = databases.of(
                 organisation, session -> subscription(session, subscriber).take());
-        for (int count = 0;
-                next.isPresent() && count < EVENTS_PER_TURN_MAX && (count == 0 || turn.hasTime());
-                count++) {
-            Subscription.Due due = next.get();
-            Subscriber.Result result = handle(turn, subscriber, due);
+        for (int count = 0; !next.isEmpty() && count < EVENTS_PER_TURN_MAX && (count == 0 || turn.hasTime()); count++) {
+            List<Subscription.Due> due = next;
+            Subscriber.Result result = handle(turn, subscriber, due.getFirst());
             next = databases.of(
                     organisation, session -> subscription(session, subscriber).handled(due, result));
         }
-        return next.isPresent();
+        return !next.isEmpty();
     }
 
     private static Subscriber.Result handle(Turn turn, Subscriber subscriber, Subscription.Due due) {

@@ -6,52 +6,60 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.hibernate.Session;
 
 /** Cursor, lease and retries of one subscriber in one organisation, in the caller's transaction. */
 record Subscription(Session session, Subscriber subscriber, WebNode node, long now) {
     static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
+    private static final int EVENTS_PER_QUERY_MAX = 20;
+
     /** @param attempts how often the subscriber has had this event */
     record Due(StoredEvent event, int attempts) {}
 
-    /** A new event, or else one whose pause is over. */
-    private Optional<Due> next() {
-        return first(Sql.of(
-                        "SELECT e.*, 0 AS attempts FROM domain_event e WHERE type IN (?)"
-                                + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT 1",
-                        subscriber.types(),
-                        subscriber.name()))
-                .or(() -> first(Sql.of(
+    /** The next new events, or else one whose pause is over. */
+    private List<Due> next() {
+        List<Due> fresh = read(Sql.of(
+                "SELECT e.*, 0 AS attempts FROM domain_event e WHERE type IN (?)"
+                        + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT ?",
+                subscriber.types(),
+                subscriber.name(),
+                EVENTS_PER_QUERY_MAX));
+        return !fresh.isEmpty()
+                ? fresh
+                : read(Sql.of(
                         "SELECT e.*, r.attempts FROM event_retry r JOIN domain_event e ON e.number = r.number"
                                 + " WHERE r.subscriber = ? AND r.retry_at <= ? ORDER BY r.retry_at, r.number LIMIT 1",
                         subscriber.name(),
-                        now)));
+                        now));
     }
 
-    private Optional<Due> first(Sql query) {
-        return query.list(session, row -> new Due(StoredEvent.read(row), row.getInt("attempts"))).stream()
-                .findFirst();
+    private List<Due> read(Sql query) {
+        return query.list(session, row -> new Due(StoredEvent.read(row), row.getInt("attempts")));
     }
 
     /** Takes the lease and returns what is due; empty when nothing is, or when another node has the lease. It must begin the transaction. */
-    Optional<Due> take() {
+    List<Due> take() {
         Sql.of(
                         "INSERT INTO event_cursor (subscriber) VALUES (?) ON DUPLICATE KEY UPDATE number = number",
                         subscriber.name())
                 .execute(session);
-        return isOurs(Sql.of("holder IS NULL OR lease_until < ?", now)) ? leaseNext() : Optional.empty();
+        return isOursOrFree() ? leaseNext() : List.of();
     }
 
-    /** Stores the result and goes on like {@link #take}; stores nothing when another node has taken over. It must begin the transaction. */
-    Optional<Due> handled(Due due, Subscriber.Result result) {
-        if (!isOurs(Sql.of("FALSE"))) {
-            return Optional.empty();
-        }
+    /** Stores the result of the first one and goes on like {@link #take}; stores nothing when another node has taken over. It must begin the transaction. */
+    List<Due> handled(List<Due> taken, Subscriber.Result result) {
+        Due due = taken.getFirst();
         long number = due.event().number();
-        Sql.of("UPDATE event_cursor SET number = GREATEST(number, ?) WHERE subscriber = ?", number, subscriber.name())
-                .execute(session);
+        Sql advance = Sql.of(
+                "UPDATE event_cursor SET number = GREATEST(number, ?), lease_until = ? WHERE subscriber = ? AND holder = ?",
+                number,
+                WorkKind.EVENTS.leaseEnd(now),
+                subscriber.name(),
+                node.id());
+        if (advance.update(session) == 0) {
+            return List.of();
+        }
         if (result == Subscriber.Result.TRY_LATER) {
 
             Sql.of(
@@ -66,23 +74,23 @@ record Subscription(Session session, Subscriber subscriber, WebNode node, long n
             Sql.of("DELETE FROM event_retry WHERE subscriber = ? AND number = ?", subscriber.name(), number)
                     .execute(session);
         }
-        return leaseNext();
+        return taken.size() > 1 ? taken.subList(1, taken.size()) : leaseNext();
     }
 
     /** Locks the cursor. */
-    private boolean isOurs(Sql orFree) {
+    private boolean isOursOrFree() {
         return Sql.of(
-                                "SELECT COALESCE(holder = ? OR ?, FALSE) FROM event_cursor WHERE subscriber = ? FOR UPDATE",
+                                "SELECT holder IS NULL OR holder = ? OR lease_until < ? FROM event_cursor WHERE subscriber = ? FOR UPDATE",
                                 node.id(),
-                                orFree,
+                                now,
                                 subscriber.name())
                         .number(session)
                 == 1;
     }
 
-    private Optional<Due> leaseNext() {
-        Optional<Due> next = next();
-        Sql lease = next.isPresent()
+    private List<Due> leaseNext() {
+        List<Due> next = next();
+        Sql lease = !next.isEmpty()
                 ? Sql.of("holder = ?, lease_until = ?", node.id(), WorkKind.EVENTS.leaseEnd(now))
                 : Sql.of("holder = NULL");
         Sql.of("UPDATE event_cursor SET ? WHERE subscriber = ?", lease, subscriber.name())

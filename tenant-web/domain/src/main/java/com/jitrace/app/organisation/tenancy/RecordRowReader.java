@@ -39,8 +39,9 @@ final class RecordRowReader<R extends Record> implements Sql.RowReader<R> {
     @Override
     public R read(ResultSet row) throws SQLException {
         if (columns.isEmpty()) {
+            List<String> labels = labelsOf(row.getMetaData());
             for (Component component : shape.components()) {
-                columns.add(columnOf(component, row.getMetaData()));
+                columns.add(columnOf(component, labels));
             }
         }
         Object[] values = new Object[columns.size()];
@@ -54,9 +55,17 @@ final class RecordRowReader<R extends Record> implements Sql.RowReader<R> {
         }
     }
 
-    private int columnOf(Component component, ResultSetMetaData result) throws SQLException {
+    private static List<String> labelsOf(ResultSetMetaData result) throws SQLException {
+        List<String> labels = new ArrayList<>();
         for (int column = 1; column <= result.getColumnCount(); column++) {
-            if (result.getColumnLabel(column).replace("_", "").equalsIgnoreCase(component.name())) {
+            labels.add(result.getColumnLabel(column).replace("_", ""));
+        }
+        return labels;
+    }
+
+    private int columnOf(Component component, List<String> labels) {
+        for (int column = 1; column <= labels.size(); column++) {
+            if (labels.get(column - 1).equalsIgnoreCase(component.name())) {
                 return column;
             }
         }

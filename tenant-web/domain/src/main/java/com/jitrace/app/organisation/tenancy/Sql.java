@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
+import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -63,13 +64,33 @@ public final class Sql {
      */
     public static void insert(Session session, String before, List<? extends List<?>> rows, String after) {
         for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT_MAX) {
-            Sql some = joined(
-                    "), (",
-                    rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX)).stream()
-                            .map(Sql::piece)
-                            .toList());
-            new Sql(before + " VALUES (" + some.text + ")" + after, some.values).execute(session);
+            List<? extends List<?>> some = rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX));
+            Sql first = piece(some.getFirst());
+            Sql ofFirst = new Sql(before + " VALUES (" + first.text + ")" + after, first.values);
+            if (some.size() == 1) {
+                ofFirst.execute(session);
+            } else {
+                ofFirst.executeForEach(session, some);
+            }
         }
+    }
+
+    /** The driver joins the rows into one statement. It would take much longer to parse a text with all their placeholders. */
+    private void executeForEach(Session session, List<? extends List<?>> rows) {
+        Transaction.noteChange(session, text);
+        session.doWork(connection -> {
+            try (PreparedStatement statement = connection.prepareStatement(text)) {
+                for (List<?> row : rows) {
+                    if (row.size() != values.size()) {
+                        throw new IllegalArgumentException(row.size() + " values do not fit: " + text);
+                    }
+                    bind(statement, row).addBatch();
+                }
+                statement.executeBatch();
+            } catch (BatchUpdateException e) {
+                throw e.getCause() instanceof SQLException cause ? cause : e;
+            }
+        });
     }
 
     private static Sql piece(Object value) {
@@ -99,7 +120,7 @@ public final class Sql {
     public <T> List<T> list(Session session, RowReader<T> reader) {
         return session.doReturningWork(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(text);
-                    ResultSet rows = bind(statement).executeQuery()) {
+                    ResultSet rows = bind(statement, values).executeQuery()) {
                 List<T> all = new ArrayList<>();
                 while (rows.next()) {
                     all.add(reader.read(rows));
@@ -133,7 +154,7 @@ public final class Sql {
             try (PreparedStatement statement = connection.prepareStatement(text)) {
                 // Connector/J's sign for rows that it shall not hold
                 statement.setFetchSize(Integer.MIN_VALUE);
-                try (ResultSet rows = bind(statement).executeQuery()) {
+                try (ResultSet rows = bind(statement, values).executeQuery()) {
                     Optional<T> last = Optional.empty();
                     while (rows.next()) {
                         last = Optional.of(reader.read(rows));
@@ -161,10 +182,15 @@ public final class Sql {
     }
 
     public void execute(Session session) {
+        update(session);
+    }
+
+    /** Executes it, and returns how many rows it matched. */
+    public int update(Session session) {
         Transaction.noteChange(session, text);
-        session.doWork(connection -> {
+        return session.doReturningWork(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(text)) {
-                bind(statement).executeUpdate();
+                return bind(statement, values).executeUpdate();
             }
         });
     }
@@ -175,7 +201,7 @@ public final class Sql {
         return session.doReturningWork(connection -> {
             try (PreparedStatement statement =
                     connection.prepareStatement(text, PreparedStatement.RETURN_GENERATED_KEYS)) {
-                bind(statement).executeUpdate();
+                bind(statement, values).executeUpdate();
                 try (ResultSet keys = statement.getGeneratedKeys()) {
                     keys.next();
                     return keys.getLong(1);
@@ -184,13 +210,14 @@ public final class Sql {
         });
     }
 
-    private PreparedStatement bind(PreparedStatement statement) throws SQLException {
+    private static PreparedStatement bind(PreparedStatement statement, List<?> values) throws SQLException {
         for (int i = 0; i < values.size(); i++) {
             // setObject looks up the type of each value, which takes longer than the rest of a large insert
             switch (values.get(i)) {
                 case String string -> statement.setString(i + 1, string);
                 case Integer number -> statement.setInt(i + 1, number);
                 case Long number -> statement.setLong(i + 1, number);
+                case Boolean flag -> statement.setBoolean(i + 1, flag);
                 case byte[] bytes -> statement.setBytes(i + 1, bytes);
                 case Object other -> statement.setObject(i + 1, other);
             }

@@ -77,9 +77,14 @@ public record Units(Session session) {
 
     /** The runs of items inside it, at any depth. */
     public List<ItemRun> contents(String id) {
+        List<String> units = within(id);
+        // Hibernate translates a query with a list anew at each call
+        boolean alone = units.size() == 1;
         return session.createQuery(
-                        "from ItemRun r where r.unit in (:units) order by r.id.ref, r.id.firstIndex", ItemRun.class)
-                .setParameterList("units", within(id))
+                        "from ItemRun r where r.unit " + (alone ? "= :units" : "in (:units)")
+                                + " order by r.id.ref, r.id.firstIndex",
+                        ItemRun.class)
+                .setParameter("units", alone ? id : units)
                 .list();
     }
 

@@ -37,10 +37,12 @@ final class ArrivedEvents {
         Map<Integer, KeptEvent> events = rows.pending(Sql.of("TRUE"));
         Map<Integer, KeptEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
-        Map<String, String> hashes = new EventStore(session)
-                .hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
-                        .flatMap(event -> Stream.of(event.key(), KeptEvent.key(event.id(), true)))
-                        .toList());
+        EventStore store = new EventStore(session);
+        boolean anyDeclared = store.hasDeclarations();
+        Map<String, String> hashes = store.hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
+                .flatMap(event ->
+                        anyDeclared ? Stream.of(event.key(), KeptEvent.key(event.id(), true)) : Stream.of(event.key()))
+                .toList());
         OpenEvents open = new OpenEvents(session);
         List<OpenEvents.OpenEvent> held = open.of(events.values()).stream()
                 .filter(row -> !row.hold().refuses())
@@ -54,7 +56,7 @@ final class ArrivedEvents {
                 open.unfilledUnits(rests.keySet()),
                 events.values().stream()
                         .map(KeptEvent::id)
-                        .filter(id -> hashes.containsKey(KeptEvent.key(id, true)))
+                        .filter(id -> anyDeclared && hashes.containsKey(KeptEvent.key(id, true)))
                         .collect(Collectors.toSet()));
         Set<String> notSeenYet = new HashSet<>(rests.keySet());
         events.forEach((place, event) -> sort(

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The rows of one capture, in the caller's session. */
 record CaptureRows(Session session, long number) {
+    private static final int RANGE_PLACES_MIN = 32;
+
     static Optional<CaptureRows> of(Session session, String id) {
         return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
                 .list(session, row -> new CaptureRows(session, row.getLong(1)))
@@ -108,9 +112,9 @@ record CaptureRows(Session session, long number) {
 
     List<String> keys(List<EventStep> steps) {
         return Sql.of(
-                        "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND place IN (?)",
+                        "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
-                        steps.stream().map(EventStep::place).toList())
+                        atPlacesOf(steps))
                 .list(session, row -> KeptEvent.key(row.getString(1), row.getBoolean(2)));
     }
 
@@ -151,8 +155,9 @@ record CaptureRows(Session session, long number) {
 
     /** The pending events that may have a position, and are neither refused nor waiting. */
     Map<Integer, KeptEvent> withPositions() {
-        return pending(
-                Sql.of("body LIKE '%geo:%' AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)", number));
+        return pending(Sql.of(
+                "INSTR(CAST(body AS BINARY), 'geo:') > 0 AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
+                number));
     }
 
     /** These remarks say more about their events than the notes so far. */
@@ -197,12 +202,32 @@ record CaptureRows(Session session, long number) {
     /** @param steps of one act */
     void setSteps(List<EventStep> steps, String columns, Object... values) {
         Sql.of(
-                        "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND place IN (?)",
+                        "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND ?",
                         Sql.of(columns, values),
                         number,
                         steps.isEmpty() ? "" : steps.getFirst().kind().name(),
-                        steps.stream().map(EventStep::place).toList())
+                        atPlacesOf(steps))
                 .execute(session);
+    }
+
+    /** As ranges, because most events of a wave follow each other, and the database looks up each member of a list alone. */
+    private static Sql atPlacesOf(List<EventStep> steps) {
+        BitSet places = new BitSet();
+        steps.forEach(step -> places.set(step.place()));
+        List<Sql> conditions = new ArrayList<>();
+        List<Integer> scattered = new ArrayList<>();
+        int first = places.nextSetBit(0);
+        while (first >= 0) {
+            int end = places.nextClearBit(first);
+            if (end - first >= RANGE_PLACES_MIN) {
+                conditions.add(Sql.of("place BETWEEN ? AND ?", first, end - 1));
+            } else {
+                IntStream.range(first, end).forEach(scattered::add);
+            }
+            first = places.nextSetBit(end);
+        }
+        conditions.add(Sql.of("place IN (?)", scattered));
+        return Sql.of("(?)", Sql.joined(" OR ", conditions));
     }
 
     /** Leaves these events out. */

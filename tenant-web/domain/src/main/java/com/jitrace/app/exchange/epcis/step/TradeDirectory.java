@@ -81,6 +81,9 @@ final class TradeDirectory {
     }
 
     private Optional<PlaceInput> place(String uri, Set<OrganisationId> brandsOfGoods) {
+        if (uri.isEmpty()) {
+            return Optional.empty();
+        }
         return uri.startsWith(EpcisEvent.REGION_URN)
                 ? Regions.code(uri.substring(EpcisEvent.REGION_URN.length()))
                         .flatMap(region -> PlaceInput.read(region, ""))

@@ -89,6 +89,13 @@ public record EventStore(Session session) {
                 .number(session);
     }
 
+    /** Whether any event declares an error. */
+    public boolean hasDeclarations() {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM epcis_term WHERE term LIKE ?)", IndexedField.DECLARATION.term("%"))
+                        .number(session)
+                == 1;
+    }
+
     /** The hashes of those that are stored, by their keys. */
     public Map<String, String> hashes(List<String> keys) {
         Map<String, String> all = new HashMap<>();

@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.Vocabulary;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** The values by which the index finds events. */
@@ -26,11 +27,13 @@ public enum IndexedField {
     private static final String HOST_MARK = "^";
 
     private final String mark;
-    private final String paths;
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    private final List<String> paths;
 
     IndexedField(String mark, String paths) {
         this.mark = mark;
-        this.paths = paths;
+        this.paths = List.of(paths.split(" ", -1));
     }
 
     /** @param value in its comparable spelling */
@@ -46,7 +49,7 @@ public enum IndexedField {
     static Set<String> terms(EpcisEvent event) {
         Set<String> all = new HashSet<>();
         for (IndexedField field : values()) {
-            for (String path : field.paths.split(" ", -1)) {
+            for (String path : field.paths) {
                 event.texts(path).forEach(value -> all.add(field.term(Vocabulary.comparable(value))));
             }
         }

@@ -3,7 +3,6 @@ package com.jitrace.app.web.security.operation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the REST method of a request before JAX-RS does, because scope and size are checked before the body is read or an answer is repeated. */
@@ -11,11 +10,15 @@ public final class RestOperations {
     /** @param segments of the template, in which a parameter is written in braces */
     private record Route(String verb, List<String> segments, RestOperation operation) {
         boolean matches(String askedVerb, List<String> asked) {
-            return verb.equals(askedVerb)
-                    && segments.size() == asked.size()
-                    && IntStream.range(0, asked.size())
-                            .allMatch(i -> isParameter(segments.get(i))
-                                    || segments.get(i).equals(asked.get(i)));
+            if (segments.size() != asked.size() || !verb.equals(askedVerb)) {
+                return false;
+            }
+            for (int i = asked.size() - 1; i >= 0; i--) {
+                if (!segments.get(i).equals(asked.get(i)) && !isParameter(segments.get(i))) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         int literalCharacters() {
