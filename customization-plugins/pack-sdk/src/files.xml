@@ -9,7 +9,6 @@
   <property name="time" value="2026-11-01T00:00:00"/>
 
   <filterset id="versions">
-    <filter token="sdk.version" value="${sdk.version}"/>
     <filter token="jspecify.version" value="${jspecify.version}"/>
     <filter token="junit.version" value="${junit.version}"/>
     <filter token="assertj.version" value="${assertj.version}"/>
@@ -17,11 +16,15 @@
 
   <macrodef name="publish">
     <attribute name="module"/>
+    <attribute name="version"/>
     <element name="sources" implicit="true" optional="true"/>
     <sequential>
       <local name="artifact"/>
-      <property name="artifact" value="${files}/maven/com/jitrace/@{module}/${sdk.version}/@{module}-${sdk.version}"/>
-      <copy file="src/poms/@{module}.xml" tofile="${artifact}.pom" encoding="UTF-8"><filterset refid="versions"/></copy>
+      <property name="artifact" value="${files}/maven/com/jitrace/@{module}/@{version}/@{module}-@{version}"/>
+      <copy file="src/poms/@{module}.xml" tofile="${artifact}.pom" encoding="UTF-8">
+        <filterset refid="versions"/>
+        <filterset><filter token="sdk.version" value="@{version}"/></filterset>
+      </copy>
       <jar destfile="${artifact}.jar" basedir="../@{module}/target/${classes}" modificationtime="${time}">
         <metainf file="${root}/LICENSE"/>
       </jar>
@@ -32,16 +35,25 @@
     </sequential>
   </macrodef>
 
+  <macrodef name="publish-sdk">
+    <attribute name="sdk"/>
+    <sequential>
+      <publish module="customization-spi" version="@{sdk}"/>
+      <publish module="customization-testkit" version="@{sdk}">
+        <fileset dir="../customization-spi/src/test/java" includes="**/ProductContract.java"/>
+      </publish>
+    </sequential>
+  </macrodef>
+
   <target name="clean">
     <delete dir="target/sdk"/>
     <delete><fileset dir="${archives}" includes="*.zip"/></delete>
   </target>
 
   <target name="files">
-    <publish module="customization-spi"/>
-    <publish module="customization-testkit">
-      <fileset dir="../customization-spi/src/test/java" includes="**/ProductContract.java"/>
-    </publish>
+    <publish-sdk sdk="${sdk.version}"/>
+    <!-- the interface only grows, so packs that name a released version build against today's classes -->
+    <publish-sdk sdk="2.0.0"/>
     <jar destfile="${files}/sign-packs.jar" basedir="target/${classes}" includes="**/*.class" modificationtime="${time}">
       <manifest><attribute name="Main-Class" value="com.jitrace.sdk.SignPacks"/></manifest>
       <metainf file="${root}/LICENSE"/>
@@ -55,6 +67,7 @@
     <copy todir="${template}" encoding="UTF-8">
       <fileset dir="src/template" defaultexcludes="false"/>
       <filterset refid="versions"/>
+      <filterset><filter token="sdk.version" value="${sdk.version}"/></filterset>
     </copy>
     <copy todir="${template}">
       <fileset dir="${root}" includes="mvnw,.mvn/jdk.sh,.mvn/wrapper/maven-wrapper.properties"/>

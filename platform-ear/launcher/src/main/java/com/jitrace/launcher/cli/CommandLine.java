@@ -80,6 +80,9 @@ public final class CommandLine {
             help();
             return DONE;
         }
+        if (List.of("--version", "version").contains(name)) {
+            return version();
+        }
         Entry entry = commands.get(name);
         if (entry == null) {
             say.accept(name.isEmpty() ? "Which command?" : "There is no command " + name + ".");
@@ -94,8 +97,19 @@ public final class CommandLine {
         }
     }
 
+    /** Reads no settings, so that any user can ask. */
+    private int version() {
+        try {
+            say.accept("JiTrace " + Upgrade.version(root));
+            return DONE;
+        } catch (CannotStart e) {
+            say.accept("jitrace version: " + e.getMessage());
+            return FAILED;
+        }
+    }
+
     private void help() {
-        say.accept("Usage: bin/jitrace COMMAND");
+        say.accept("Usage: bin/jitrace COMMAND | --version");
         say.accept("");
         commands.forEach((name, entry) -> say.accept(String.format("  %-13s %s", name, entry.usage())));
         say.accept("");

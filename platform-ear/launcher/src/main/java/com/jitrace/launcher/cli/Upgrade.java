@@ -63,7 +63,7 @@ final class Upgrade {
         return version;
     }
 
-    private static Version version(Path root) {
+    static Version version(Path root) {
         try {
             return Version.parse(Files.readString(root.resolve("VERSION")).strip());
         } catch (IOException | IllegalArgumentException e) {

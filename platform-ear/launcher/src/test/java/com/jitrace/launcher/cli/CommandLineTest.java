@@ -50,6 +50,15 @@ class CommandLineTest {
     }
 
     @Test
+    void theVersionIsThatOfTheArchive() throws IOException {
+        assertThat(run("version")).isEqualTo(CommandLine.FAILED);
+        Files.writeString(root.resolve("VERSION"), "0.4.0-SNAPSHOT\n");
+        Files.delete(conf);
+        assertThat(run("--version")).isZero();
+        assertThat(said()).contains("JiTrace 0.4.0-SNAPSHOT");
+    }
+
+    @Test
     void whatDoesNotRunIsSaidWithItsFolder() {
         assertThat(run("status")).isEqualTo(CommandLine.NOT_RUNNING);
         assertThat(run("stop")).isZero();

@@ -25,7 +25,9 @@ class SdkIT {
                 .results()
                 .map(link -> link.group(1))
                 .toList();
-        assertThat(links).hasSize(8);
+        assertThat(links)
+                .hasSize(14)
+                .contains("/sdk/maven/com/jitrace/customization-testkit/2.0.0/customization-testkit-2.0.0.jar");
         for (String link : links) {
             Reply file = get(link);
             if (link.startsWith("/sdk/maven/")) {
