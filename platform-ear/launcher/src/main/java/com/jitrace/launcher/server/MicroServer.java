@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 /** One Payara Micro process that runs the application. */
 public final class MicroServer implements AutoCloseable {
     private static final Duration BOOTS_WITHIN = Duration.ofSeconds(300);
-    private static final Duration DEPLOYED_AFTER_BOOT_WITHIN = Duration.ofSeconds(30);
     private static final Duration READY_WITHIN = Duration.ofSeconds(300);
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(60);
     private static final Pattern EXCEPTION =
@@ -214,10 +213,9 @@ public final class MicroServer implements AutoCloseable {
                 BOOTS_WITHIN,
                 process::logTail,
                 () -> !process.alive() || bootFinished() || readiness.deployed(copy.proof()));
-        Deadline.await(
-                DEPLOYED_AFTER_BOOT_WITHIN,
-                () -> !process.alive() || nothingDeployed() || readiness.deployed(copy.proof()));
-        boolean deployed = readiness.deployed(copy.proof());
+        boolean deployed = Deadline.await(
+                        READY_WITHIN, () -> !process.alive() || nothingDeployed() || readiness.deployed(copy.proof()))
+                && !nothingDeployed();
         if (!process.alive()) {
             if (process.end().orElse(0) > ENDED_BY_SIGNAL_ABOVE) {
                 // no pack is to blame
