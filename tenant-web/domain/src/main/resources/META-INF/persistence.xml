@@ -23,8 +23,8 @@
     <shared-cache-mode>NONE</shared-cache-mode>
     <properties>
       <property name="hibernate.multi_tenant_connection_provider" value="com.jitrace.app.organisation.tenancy.TenantConnectionProvider"/>
-      <property name="hibernate.tenant_identifier_resolver" value="com.jitrace.app.organisation.tenancy.NoTenantDatabase"/>
-      <property name="hibernate.dialect_resolvers" value="com.jitrace.app.organisation.tenancy.ServerDialect"/>
+      <property name="hibernate.tenant_identifier_resolver" value="com.jitrace.app.organisation.tenancy.orm.NoTenantDatabase"/>
+      <property name="hibernate.dialect_resolvers" value="com.jitrace.app.organisation.tenancy.orm.ServerDialect"/>
       <property name="hibernate.connection.handling_mode" value="DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"/>
       <property name="hibernate.transaction.jta.platform" value="org.hibernate.engine.transaction.jta.platform.internal.GlassFishJtaPlatform"/>
       <property name="hibernate.enhancer.enableDirtyTracking" value="false"/>
@@ -108,8 +108,8 @@
     <shared-cache-mode>NONE</shared-cache-mode>
     <properties>
       <property name="hibernate.multi_tenant_connection_provider" value="com.jitrace.app.organisation.tenancy.TenantConnectionProvider"/>
-      <property name="hibernate.tenant_identifier_resolver" value="com.jitrace.app.organisation.tenancy.NoTenantDatabase"/>
-      <property name="hibernate.dialect_resolvers" value="com.jitrace.app.organisation.tenancy.ServerDialect"/>
+      <property name="hibernate.tenant_identifier_resolver" value="com.jitrace.app.organisation.tenancy.orm.NoTenantDatabase"/>
+      <property name="hibernate.dialect_resolvers" value="com.jitrace.app.organisation.tenancy.orm.ServerDialect"/>
       <property name="hibernate.connection.handling_mode" value="DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"/>
       <property name="hibernate.transaction.jta.platform" value="org.hibernate.engine.transaction.jta.platform.internal.GlassFishJtaPlatform"/>
       <property name="hibernate.enhancer.enableDirtyTracking" value="false"/>

@@ -29,11 +29,12 @@ final class CopyCommands {
                         .forEach(out::println);
             } else if (command.equals("renew") && words.size() == 2) {
                 tell(RestoredChain.renew(Path.of(words.get(1))), Path.of(words.get(1)), out);
-            } else if (command.equals("since")
+            } else if ((command.equals("since") || command.equals("adopt"))
                     && words.size() == 4
                     && words.get(1).matches("[0-9]{1,15}")) {
-                return OptionalInt.of(
-                        new SinceCommand(Long.parseLong(words.get(1)), words.get(2), words.get(3)).run(out, errors));
+                return OptionalInt.of(new SinceCommand(
+                                Long.parseLong(words.get(1)), words.get(2), words.get(3), command.equals("adopt"))
+                        .run(out, errors));
             } else {
                 return OptionalInt.empty();
             }

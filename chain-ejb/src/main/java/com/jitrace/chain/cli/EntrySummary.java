@@ -43,4 +43,8 @@ public final class EntrySummary {
                 .map(CanonicalJson::toString)
                 .toList();
     }
+
+    boolean changesValidators() {
+        return counted.values().stream().anyMatch(line -> line.text("type").equals("validators"));
+    }
 }

@@ -108,6 +108,8 @@ public final class Main {
                 "       chain.jar extent <home> <height>       (which bytes hold the chain up to there, for a backup)");
         System.err.println(
                 "       chain.jar since <height> <url or folder> <newer one>   (what a newer copy has after it)");
+        System.err.println(
+                "       chain.jar adopt <height> <home> <newer one>            (the same, and takes over its blocks)");
         return USAGE;
     }
 

@@ -4,28 +4,39 @@ import com.jitrace.chain.block.BlockBody;
 import com.jitrace.chain.entry.BlockHeader;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.chain.wiring.LaterBlocks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
-/** {@code since}: verifies a newer copy of a chain, and lists what it has after a block that both copies share. */
-record SinceCommand(long height, String own, String newer) {
+/**
+ * {@code since}: verifies a newer copy of a chain, and lists what it has after a block that both copies share.
+ *
+ * @param adopts whether the own copy, a data folder, also takes over the later blocks
+ */
+record SinceCommand(long height, String own, String newer, boolean adopts) {
     private static final int REFUSED = 1;
 
+    private interface BlockReader {
+        void read(CertifiedBlock block) throws IOException;
+    }
+
     int run(PrintStream out, PrintStream errors) {
-        try (Source ours = VerifyCommand.source(own);
-                Source theirs = VerifyCommand.source(newer)) {
-            if (!ours.genesis().chainId().equals(theirs.genesis().chainId())) {
-                throw new IOException(newer + " is another chain");
+        try (Source theirs = VerifyCommand.source(newer)) {
+            compare(theirs);
+            long last = verifiedHeight(theirs);
+            EntrySummary summary = new EntrySummary();
+            read(theirs, height, last, summary::add);
+            if (adopts) {
+                out.println(adopt(theirs, last, summary));
             }
-            if (height > 0 && !Arrays.equals(block(ours, own), block(theirs, newer))) {
-                throw new IOException(newer + " has another block " + height);
-            }
-            list(theirs, verifiedHeight(theirs)).forEach(out::println);
+            summary.lines().forEach(out::println);
             return 0;
         } catch (NoSuchFileException e) {
             errors.println("refused: there is no " + e.getMessage());
@@ -33,6 +44,29 @@ record SinceCommand(long height, String own, String newer) {
             errors.println("refused: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
         return REFUSED;
+    }
+
+    private void compare(Source theirs) throws IOException {
+        try (Source ours = VerifyCommand.source(own)) {
+            if (!ours.genesis().chainId().equals(theirs.genesis().chainId())) {
+                throw new IOException(newer + " is another chain");
+            }
+            if (height > 0 && !Arrays.equals(block(ours, own), block(theirs, newer))) {
+                throw new IOException(newer + " has another block " + height);
+            }
+        }
+    }
+
+    private String adopt(Source theirs, long last, EntrySummary summary) throws IOException {
+        try (LaterBlocks later = new LaterBlocks(Path.of(own), theirs.epochs())) {
+            Optional<String> obstacle = later.obstacle(summary.changesValidators());
+            if (obstacle.isPresent()) {
+                return "not adopted: " + obstacle.get();
+            }
+            later.prepare();
+            read(theirs, later.height(), last, later::append);
+            return "adopted up to " + later.height();
+        }
     }
 
     private byte[] block(Source source, String place) throws IOException {
@@ -52,9 +86,8 @@ record SinceCommand(long height, String own, String newer) {
         }
     }
 
-    private List<String> list(Source source, long last) throws IOException {
-        EntrySummary summary = new EntrySummary();
-        long next = height + 1;
+    private void read(Source source, long after, long last, BlockReader reader) throws IOException {
+        long next = after + 1;
         while (next <= last) {
             List<Source.Claim> claims =
                     source.blocks(next).stream().limit(last - next + 1).toList();
@@ -63,10 +96,9 @@ record SinceCommand(long height, String own, String newer) {
             }
             for (Source.Claim claim : claims) {
                 List<byte[]> leaves = BlockBody.decode(claim.body());
-                summary.add(new CertifiedBlock(
+                reader.read(new CertifiedBlock(
                         next++, BlockHeader.parse(leaves.getLast()).time(), 0, leaves, claim.certificate()));
             }
         }
-        return summary.lines();
     }
 }

@@ -73,18 +73,26 @@ public final class RestoredChain {
         return chain.settle();
     }
 
-    private void refuseNodesElsewhere() throws IOException {
+    static boolean knowsNodesElsewhere(Path home) throws IOException {
+        return !new RestoredChain(home).nodesElsewhere().isEmpty();
+    }
+
+    private List<String> nodesElsewhere() throws IOException {
         if (!Network.exists(home.resolve("chain"))) {
-            return;
+            return List.of();
         }
         Set<String> here = new HashSet<>();
         for (Path one : homes) {
             here.add(Network.read(one.resolve("chain")).self());
         }
-        List<String> others = Network.read(home.resolve("chain")).nodes().stream()
+        return Network.read(home.resolve("chain")).nodes().stream()
                 .map(Network.Place::name)
                 .filter(name -> !here.contains(name))
                 .toList();
+    }
+
+    private void refuseNodesElsewhere() throws IOException {
+        List<String> others = nodesElsewhere();
         if (!others.isEmpty()) {
             throw new OthersKnowMore(String.join(", ", others)
                     + " may have newer blocks, so this chain does not go on from a copy by itself.\n"

@@ -113,12 +113,42 @@ class CopyCommandsIT {
                     .containsExactly(false, true);
             assertThat(opened.node().head().haltReason()).isEmpty();
         }
+        assertThat(run("adopt", copiedHeight, copy, home)).as(refusal).isZero();
+        assertThat(said).startsWith("not adopted: this copy has begun a new epoch");
         assertThat(run("since", copiedHeight + 1, copy, home)).isEqualTo(1);
         assertThat(refusal).contains("has another block");
         assertThat(verified(copy)).isEqualTo(VerifyCommand.SOUND);
         assertThat(verified(home)).isEqualTo(VerifyCommand.SOUND);
         assertThat(verified(copy, home)).isNotEqualTo(VerifyCommand.FORK);
         assertThat(verified(home, copy)).isNotEqualTo(VerifyCommand.FORK);
+    }
+
+    @Test
+    void aCopyAdoptsTheLaterBlocksAndGoesOnAfterThem() throws Exception {
+        Path home = folder.resolve("home");
+        long copiedHeight;
+        Path copy;
+        try (ChainNode opened = ChainNode.open(Settings.at(home))) {
+            SmallChain chain = new SmallChain(opened.node(), home);
+            chain.allowed("brand", chain.approved(World.party("brand")));
+            copiedHeight = opened.node().head().height();
+            assertThat(run("extent", home, copiedHeight)).as(refusal).isZero();
+            copy = copied(home);
+            chain.allowed("shop", chain.approved(World.party("shop")));
+            chain.allowed("other", chain.approved(World.party("other")));
+        }
+
+        assertThat(run("adopt", copiedHeight, copy, home)).as(refusal).isZero();
+        assertThat(said).startsWith("adopted up to ");
+        assertThat(run("renew", copy)).as(refusal).isZero();
+
+        try (ChainNode opened = ChainNode.open(Settings.at(copy))) {
+            SmallChain chain = new SmallChain(opened.node(), copy);
+            chain.allowed("third", chain.approved(World.party("third")));
+        }
+        assertThat(verified(copy, home)).isEqualTo(VerifyCommand.SOUND);
+        assertThat(run("adopt", copiedHeight, home, copy)).as(refusal).isZero();
+        assertThat(said).startsWith("not adopted: the validators have changed");
     }
 
     private int verified(Path... places) {

@@ -30,9 +30,10 @@ record MarkingRestored(Settings settings, RestoreOptions options, Consumer<Strin
                         : EmbeddedDatabase.start(folder);
                 Connection control = Access.to(database).connect()) {
             RestoreMark mark = RestoreMark.of(
-                    settings, options, backup, Installed.at(database).height());
+                    settings, options, backup, Installed.at(database).height(), say);
             mark.store(control);
             mark.tell(say);
+            mark.adopted().ifPresent(blocks -> say.accept("Before the start, run: chain.jar renew " + settings.home()));
         }
     }
 

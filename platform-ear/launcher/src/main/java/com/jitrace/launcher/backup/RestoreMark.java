@@ -16,23 +16,41 @@ import java.util.function.Consumer;
  * Tells the application of a restore. It is stored in the control database, so that it reaches whichever web node starts first.
  *
  * @param laterEntries the lines of {@code chain.jar since}; empty if no newer chain was read
+ * @param adopted empty unless the restored chain has taken over the blocks of the newer one
  */
-public record RestoreMark(Instant backup, Instant restored, boolean keepKeys, Optional<List<String>> laterEntries) {
+public record RestoreMark(
+        Instant backup,
+        Instant restored,
+        boolean keepKeys,
+        Optional<List<String>> laterEntries,
+        Optional<AdoptedBlocks> adopted) {
+    private static final String ADOPTED = "adopted up to ";
     private static final String TABLE = Installed.CONTROL + ".pending_restore";
 
-    /** Reads the newer chain, if the options name one. */
-    static RestoreMark of(Settings settings, RestoreOptions options, Instant backup, long height) throws IOException {
-        Optional<List<String>> entries = Optional.empty();
-        if (options.newer().isPresent()) {
-            entries = Optional.of(new ChainProgram(settings)
-                    .run(
-                            "since",
-                            Long.toString(height),
-                            settings.home().toString(),
-                            options.newer().get())
-                    .done());
+    public record AdoptedBlocks(long after, long last) {}
+
+    /** Takes over the blocks of the newer chain, if the options name one. */
+    static RestoreMark of(Settings settings, RestoreOptions options, Instant backup, long height, Consumer<String> say)
+            throws IOException {
+        if (options.newer().isEmpty()) {
+            return new RestoreMark(backup, Instant.now(), options.keepKeys(), Optional.empty(), Optional.empty());
         }
-        return new RestoreMark(backup, Instant.now(), options.keepKeys(), entries);
+        say.accept("verifying " + options.newer().get());
+        List<String> lines = new ChainProgram(settings)
+                .run(
+                        "adopt",
+                        Long.toString(height),
+                        settings.home().toString(),
+                        options.newer().get())
+                .done();
+        Optional<AdoptedBlocks> blocks = Optional.of(lines.getFirst())
+                .filter(line -> line.startsWith(ADOPTED))
+                .map(line -> new AdoptedBlocks(height, Long.parseLong(line.substring(ADOPTED.length()))));
+        if (blocks.isEmpty()) {
+            say.accept("WARNING: its blocks were " + lines.getFirst());
+        }
+        return new RestoreMark(
+                backup, Instant.now(), options.keepKeys(), Optional.of(lines.subList(1, lines.size())), blocks);
     }
 
     /** Works on the databases of any version. */
@@ -48,6 +66,10 @@ public record RestoreMark(Instant backup, Instant restored, boolean keepKeys, Op
             add(insert, "backup", Long.toString(backup.toEpochMilli()));
             if (!keepKeys) {
                 add(insert, "suspend", "");
+            }
+            if (adopted.isPresent()) {
+                add(insert, "after", Long.toString(adopted.get().after()));
+                add(insert, "adopted", Long.toString(adopted.get().last()));
             }
             if (laterEntries.isPresent()) {
                 add(insert, "compared", "");
@@ -71,12 +93,17 @@ public record RestoreMark(Instant backup, Instant restored, boolean keepKeys, Op
                 keepKeys
                         ? "API keys, people and connections are kept: those that were ended after the backup may work again."
                         : "It suspends API keys, people and connections until their administrators confirm them.");
-        say.accept(
-                laterEntries.isPresent()
-                        ? "It records again what the newer chain has of recalls (" + count("recall")
-                                + ") and revocations (" + count("revoke") + ")."
-                        : "WARNING: later recalls and revocations are lost. If a node has later blocks, run before the start: bin/jitrace mark-restored "
-                                + backup + (keepKeys ? " --keep-keys" : "") + " --newer <its url or folder>");
+        if (adopted.isPresent()) {
+            say.accept("It keeps what the newer chain has certified, up to block "
+                    + adopted.get().last() + ": codes, sales, owners, thefts and recalls.");
+        } else if (laterEntries.isPresent()) {
+            say.accept("It records again what the newer chain has of recalls (" + count("recall")
+                    + ") and revocations (" + count("revoke") + "). Its other entries are lost.");
+        } else {
+            say.accept(
+                    "WARNING: later codes, sales, owners and recalls are lost. If a node has later blocks, do not start:"
+                            + " put the data back again, and add --newer <its url or folder>");
+        }
     }
 
     private long count(String type) {

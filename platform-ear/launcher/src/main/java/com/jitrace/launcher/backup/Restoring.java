@@ -120,8 +120,7 @@ final class Restoring {
                     }
                 }
                 databases.finish(say);
-                options.newer().ifPresent(newer -> say.accept("verifying " + newer));
-                mark = RestoreMark.of(settings, options, label.moment(), label.height());
+                mark = RestoreMark.of(settings, options, label.moment(), label.height(), say);
                 mark.store(servers.connection(External.FIRST));
                 applyAccessFile(backups, servers.connection(External.FIRST), label);
                 goOn();
@@ -186,8 +185,7 @@ final class Restoring {
     }
 
     private void tell(Label label) {
-        say.accept("Restored to " + home + " as of " + label.moment() + ", block " + label.height()
-                + ". What was recorded later is not in it.");
+        say.accept("Restored to " + home + " as of " + label.moment() + ", block " + label.height() + ".");
         if (!label.keys()) {
             say.accept("The backup has no key-encryption key: put yours to " + home.resolve(HomeFiles.KEY)
                     + " before the start.");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Waits for a starting server. Fetching a long chain can take very long, so the timeout restarts whenever the server reports progress. */
 final class StartTimeout {
     private static final Pattern PROGRESS = Pattern.compile(
-            "(?:catching up: block|(?:finishing the restore|replacing the key): organisation) (\\d+) of \\d+");
+            "(?:catching up|finishing the restore|replacing the key|migrating): (?:block|organisation) (\\d+) of \\d+");
     private static final Duration LOOKS_EVERY = Duration.ofSeconds(5);
 
     private final Consumer<String> say;

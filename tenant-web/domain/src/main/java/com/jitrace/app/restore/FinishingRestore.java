@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.consumer.campaign.GivingVouchers;
 import com.jitrace.app.leaving.EndingOrganisation;
 import com.jitrace.app.organisation.account.Accounts;
@@ -12,6 +13,8 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -27,6 +30,7 @@ public class FinishingRestore {
     private final RecordingRestores recording;
     private final Clock clock;
     private final GivingVouchers vouchers;
+    private final KeepingLaterBlocks laterBlocks;
 
     @Inject
     FinishingRestore(
@@ -35,7 +39,9 @@ public class FinishingRestore {
             SkippingNumbers numbers,
             RecordingRestores recording,
             Clock clock,
-            GivingVouchers vouchers) {
+            GivingVouchers vouchers,
+            KeepingLaterBlocks laterBlocks) {
+        this.laterBlocks = laterBlocks;
         this.vouchers = vouchers;
         this.databases = databases;
         this.accounts = accounts;
@@ -53,22 +59,38 @@ public class FinishingRestore {
 
     void finish(List<OrganisationId> organisations) {
         databases.control(PendingRestore::read).ifPresent(restore -> {
-            for (int i = 0; i < organisations.size(); i++) {
-                LOG.info("finishing the restore: organisation " + (i + 1) + " of " + organisations.size());
-                finishOrRefuse(restore, organisations.get(i));
-            }
+            restore.adopted().ifPresent(laterBlocks::awaitChain);
+            forEach(organisations, organisation -> {
+                numbers.skip(organisation, restore.restoredAt());
+                restore.adopted().ifPresent(blocks -> laterBlocks.project(organisation));
+            });
+            RestoreGap gap = new RestoreGap(
+                    restore.backupAt(),
+                    restore.restoredAt(),
+                    restore.losesEntries(),
+                    restore.adopted().map(laterBlocks::recover).orElse(Set.of()));
+            forEach(organisations, organisation -> {
+                inControlDatabase(restore, organisation);
+                inOwnDatabase(restore, organisation, gap);
+            });
             databases.control(control -> {
+                gap.store(control);
                 restore.remove(control);
                 return true;
             });
         });
     }
 
-    private void finishOrRefuse(PendingRestore restore, OrganisationId organisation) {
+    private static void forEach(List<OrganisationId> organisations, Consumer<OrganisationId> step) {
+        for (int i = 0; i < organisations.size(); i++) {
+            LOG.info("finishing the restore: organisation " + (i + 1) + " of " + organisations.size());
+            runOrRefuse(step, organisations.get(i));
+        }
+    }
+
+    private static void runOrRefuse(Consumer<OrganisationId> step, OrganisationId organisation) {
         try {
-            numbers.skip(organisation, restore.restoredAt());
-            inControlDatabase(restore, organisation);
-            inOwnDatabase(restore, organisation);
+            step.accept(organisation);
         } catch (RuntimeException e) {
             LOG.log(Level.SEVERE, "the restore could not be finished", e);
             throw new StartRefused("The restore cannot be finished for organisation " + organisation
@@ -96,7 +118,7 @@ public class FinishingRestore {
         });
     }
 
-    private void inOwnDatabase(PendingRestore restore, OrganisationId organisation) {
+    private void inOwnDatabase(PendingRestore restore, OrganisationId organisation, RestoreGap gap) {
         Map<String, String> owners = databases
                 .readControl(control -> Sql.of(
                                 "SELECT id, organisation_id FROM party WHERE ? IN (organisation_id, tenant_id)",
@@ -106,7 +128,7 @@ public class FinishingRestore {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         long now = clock.millis();
         databases.of(organisation, session -> {
-            if (recording.record(session, organisation, restore, owners)) {
+            if (recording.record(session, organisation, restore, owners, gap)) {
                 EndedLinks.inOwnDatabase(session, now);
                 vouchers.discardUnused(session, now);
                 suspended(restore)

@@ -17,6 +17,8 @@ public record LostRecord(String type, long entries, String subject, long at, Sta
         REFUSED,
         PENDING,
         REPEATED,
+        /** The restored chain has taken it over. */
+        KEPT,
         MISSING
     }
 
@@ -24,10 +26,10 @@ public record LostRecord(String type, long entries, String subject, long at, Sta
     static List<LostRecord> since(Session session, long restoredAt, int rowsMax) {
         return Sql.of("""
     SELECT l.type, l.entries, l.subject, l.recorded_at,
-      CASE WHEN o.state = 'FINAL' OR a.revoked_at > 0 THEN 'REPEATED' WHEN o.state = 'REFUSED' THEN 'REFUSED'
+      CASE WHEN l.kept THEN 'KEPT' WHEN o.state = 'FINAL' OR a.revoked_at > 0 THEN 'REPEATED' WHEN o.state = 'REFUSED' THEN 'REFUSED'
         WHEN o.id IS NULL THEN 'MISSING' ELSE 'PENDING' END
     FROM lost_record l LEFT JOIN outbox o ON o.id = l.outbox_id LEFT JOIN rm_authorisation a ON a.id = l.authorisation
-    WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.id LIMIT ?""", restoredAt, rowsMax)
+    WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.kept, l.id LIMIT ?""", restoredAt, rowsMax)
                 .list(
                         session,
                         row -> new LostRecord(
@@ -36,5 +38,9 @@ public record LostRecord(String type, long entries, String subject, long at, Sta
                                 row.getString(3),
                                 row.getLong(4),
                                 State.valueOf(row.getString(5))));
+    }
+
+    public boolean stands() {
+        return state == State.REPEATED || state == State.KEPT;
     }
 }

@@ -11,20 +11,37 @@ import org.hibernate.Session;
  *
  * @param suspends false with {@code --keep-keys}
  * @param compared whether a newer chain was read
+ * @param adopted its blocks, if they were taken over
  */
-record PendingRestore(long restoredAt, long backupAt, boolean suspends, boolean compared, List<LostEntry> entries) {
+record PendingRestore(
+        long restoredAt,
+        long backupAt,
+        boolean suspends,
+        boolean compared,
+        List<LostEntry> entries,
+        Optional<Blocks> adopted) {
+    record Blocks(long after, long last) {}
+
+    /** With {@code --keep-keys} and no newer entries, the operators say that nothing happened after the backup. */
+    boolean losesEntries() {
+        return adopted.isEmpty() && (compared ? !entries.isEmpty() : suspends);
+    }
+
     /** Several restores without a start between them count as one, from the oldest backup. */
     static Optional<PendingRestore> read(Session control) {
-        List<Long> restores = times(control, "restored");
+        List<Long> restores = numbers(control, "restored");
         if (restores.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new PendingRestore(
                 Collections.max(restores),
-                Collections.min(times(control, "backup")),
+                Collections.min(numbers(control, "backup")),
                 !values(control, "suspend").isEmpty(),
                 !values(control, "compared").isEmpty(),
-                values(control, "entry").stream().map(LostEntry::parse).toList()));
+                values(control, "entry").stream().map(LostEntry::parse).toList(),
+                numbers(control, "adopted").stream()
+                        .max(Long::compare)
+                        .map(last -> new Blocks(Collections.min(numbers(control, "after")), last))));
     }
 
     /** False when another web node has finished it; otherwise none can until the transaction ends. */
@@ -40,7 +57,7 @@ record PendingRestore(long restoredAt, long backupAt, boolean suspends, boolean 
                 .execute(control);
     }
 
-    private static List<Long> times(Session control, String kind) {
+    private static List<Long> numbers(Session control, String kind) {
         return values(control, kind).stream().map(Long::valueOf).toList();
     }
 

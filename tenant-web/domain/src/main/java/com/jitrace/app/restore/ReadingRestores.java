@@ -16,8 +16,9 @@ public class ReadingRestores {
      * Times are milliseconds since 1970.
      *
      * @param compared whether a newer chain was read
+     * @param adopted whether its blocks were taken over
      */
-    public record Restore(long restoredAt, long backupAt, boolean compared, boolean reviewed) {}
+    public record Restore(long restoredAt, long backupAt, boolean compared, boolean adopted, boolean reviewed) {}
 
     private final UnitOfWork unitOfWork;
 
@@ -31,11 +32,15 @@ public class ReadingRestores {
         return unitOfWork.readDatabaseOf(
                 unitOfWork.user().organisation(),
                 session -> Sql.of(
-                                "SELECT restored_at, backup_at, compared, reviewed_at FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
+                                "SELECT restored_at, backup_at, compared, reviewed_at, adopted FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
                         .list(
                                 session,
                                 row -> new Restore(
-                                        row.getLong(1), row.getLong(2), row.getBoolean(3), row.getLong(4) > 0)));
+                                        row.getLong(1),
+                                        row.getLong(2),
+                                        row.getBoolean(3),
+                                        row.getBoolean(5),
+                                        row.getLong(4) > 0)));
     }
 
     /** For visitors, because a suspended person gets the same answer as a wrong password. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.message.OwnersRecordsLost;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
@@ -31,21 +33,30 @@ class RecordingRestores {
     }
 
     /** False if an interrupted start or another web node has written it. */
-    boolean record(Session session, OrganisationId organisation, PendingRestore restore, Map<String, String> owners) {
+    boolean record(
+            Session session,
+            OrganisationId organisation,
+            PendingRestore restore,
+            Map<String, String> owners,
+            RestoreGap gap) {
         if (Sql.of("SELECT COUNT(*) FROM restore_review WHERE restored_at = ? FOR UPDATE", restore.restoredAt())
                         .number(session)
                 > 0) {
             return false;
         }
         Sql.of(
-                        "INSERT INTO restore_review (restored_at, backup_at, compared) VALUES (?, ?, ?)",
+                        "INSERT INTO restore_review (restored_at, backup_at, compared, adopted) VALUES (?, ?, ?, ?)",
                         restore.restoredAt(),
                         restore.backupAt(),
-                        restore.compared())
+                        restore.compared(),
+                        restore.adopted().isPresent())
                 .execute(session);
         log.recordOfInstallation(session, SecurityEvent.Kind.RESTORED, Minute.of(restore.backupAt()));
         events.publish(session, new InstallationRestored(restore.backupAt(), restore.restoredAt()));
-        lostEntries.takeIn(session, organisation, restore, owners);
+        if (gap.losesEntries()) {
+            events.publish(session, new OwnersRecordsLost(restore.restoredAt()));
+        }
+        lostEntries.takeIn(session, organisation, restore, owners, gap);
         return true;
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.LostRecalls;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Lists a newer chain's entries for an organisation, and records its recalls and revocations again: they only take away, and their loss does harm. */
+/** Lists a newer chain's entries for an organisation, and records lost recalls and revocations again: they only take away, and their loss does harm. */
 @ApplicationScoped
 class TakingInLostEntries {
     private final Outbox outbox;
@@ -34,7 +35,12 @@ class TakingInLostEntries {
     }
 
     /** @param owners the organisation of each party whose entries this one may see */
-    void takeIn(Session session, OrganisationId organisation, PendingRestore restore, Map<String, String> owners) {
+    void takeIn(
+            Session session,
+            OrganisationId organisation,
+            PendingRestore restore,
+            Map<String, String> owners,
+            RestoreGap gap) {
         List<LostEntry> entries = restore.entries().stream()
                 .filter(entry -> owners.containsKey(entry.author()))
                 .toList();
@@ -42,6 +48,7 @@ class TakingInLostEntries {
         for (LostEntry entry : entries) {
             List<LostEntry> later = entries.subList(rows.size() + 1, entries.size());
             long submission = entry.statement()
+                    .filter(any -> restore.adopted().isEmpty())
                     .filter(any -> organisation.value().equals(owners.get(entry.author())))
                     .flatMap(lost -> toRepeat(session, lost, later))
                     .map(again -> outbox.addAgain(session, organisation, entry.author(), again))
@@ -57,11 +64,12 @@ class TakingInLostEntries {
                     entry.statement()
                             .map(lost -> lost instanceof Revoke revoke ? revoke.auth() : "")
                             .orElse(""),
-                    submission));
+                    submission,
+                    restore.adopted().isPresent() && !entry.lacksDataIn(gap)));
         }
         Sql.insert(
                 session,
-                "INSERT INTO lost_record (restored_at, recorded_at, type, entries, subject, authorisation, outbox_id)",
+                "INSERT INTO lost_record (restored_at, recorded_at, type, entries, subject, authorisation, outbox_id, kept)",
                 rows,
                 "");
     }
@@ -80,7 +88,7 @@ class TakingInLostEntries {
                 partnerName(session, Sql.of("(SELECT to_party FROM rm_authorisation WHERE id = ?)", revoke.auth()));
             case Issue issue -> issue.batch() + " · " + recalls.subject(session, new Scope.OfProduct(issue.product()));
             case Cancel cancel -> recalls.subject(session, new Scope.OfItems(((Goods.Loose) cancel.goods()).items()));
-            case OwnersWord word -> word.item().batch() + " " + (word.item().index() + 1);
+            case OwnersWord word -> word.item().toString();
             default -> "";
         };
     }

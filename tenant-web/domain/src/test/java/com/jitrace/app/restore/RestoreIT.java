@@ -4,8 +4,16 @@ import static com.jitrace.app.organisation.account.Scope.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
+import com.jitrace.app.consumer.message.SubscribingOwners;
+import com.jitrace.app.consumer.ownership.OwnerScenes;
+import com.jitrace.app.consumer.ownership.TestOwner;
+import com.jitrace.app.consumer.push.PushIdentity;
+import com.jitrace.app.consumer.push.TestPushService;
+import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.exchange.route.ManagingRoutes;
 import com.jitrace.app.exchange.route.RouteForm;
 import com.jitrace.app.exchange.route.SavingRoutes;
@@ -13,6 +21,11 @@ import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.WebhookForm;
 import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.code.FetchingCodeExports;
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.governance.support.GrantingSupportAccess;
 import com.jitrace.app.leaving.EndingOrganisation;
@@ -48,20 +61,24 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.StartRefused;
 import com.jitrace.app.passport.grant.GrantingPassportAccess;
+import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChain;
+import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.Texts;
 import com.jitrace.chain.cli.EntrySummary;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Lift;
+import com.jitrace.chain.entry.OwnersWord;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Receive;
@@ -69,6 +86,7 @@ import com.jitrace.chain.entry.Revoke;
 import com.jitrace.chain.entry.Scope;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.signing.BatchSigner;
 import com.jitrace.chain.signing.SignedBatch;
 import com.jitrace.launcher.backup.AccessFile;
@@ -93,6 +111,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +128,7 @@ class RestoreIT {
     private final ReviewingRestore reviewing = APPLICATION.the(ReviewingRestore.class);
     private final ManagingKeys keys = APPLICATION.the(ManagingKeys.class);
     private final Team team = APPLICATION.the(Team.class);
+    private final AnsweringScans scans = APPLICATION.the(AnsweringScans.class);
     private final Instant backup = APPLICATION.clock().instant();
 
     @Test
@@ -380,6 +400,109 @@ class RestoreIT {
         assertThat(signsIn(former)).isTrue();
     }
 
+    @Test
+    void codesSalesOwnersAndTheftsOfANewerChainStand() throws Exception {
+        String product = brand.product("Known");
+        TestChannel known = released(product);
+        TestOwner seller = OwnerScenes.registers(known.code(0));
+        TestOwner robbed = OwnerScenes.registers(known.code(1));
+        // accepted, and not signed yet
+        sell(known, 2);
+        ChainGateway chain = APPLICATION.the(ChainGateway.class);
+        long height = chain.head().height();
+        Instant moment = APPLICATION.clock().instant();
+        List<String> dump = dumpOfRows();
+
+        TestChannel younger = released(brand.product("Younger"));
+        String label = younger.code(0);
+        String hidden = HiddenCodes.of(TestCodes.of(younger.ref()).item(0));
+        sell(younger, 0);
+        TestOwner buyer = seller.another();
+        seller.presentTo(buyer);
+        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+
+        run(dump);
+        APPLICATION.forgetCaches();
+        APPLICATION.clock().move(Duration.ofSeconds(2));
+        try (Connection control = APPLICATION.connectAsAdministrator()) {
+            new RestoreMark(
+                            moment,
+                            APPLICATION.clock().instant(),
+                            true,
+                            Optional.of(List.of()),
+                            Optional.of(new RestoreMark.AdoptedBlocks(
+                                    height, chain.head().height())))
+                    .store(control);
+        }
+        APPLICATION.the(FinishingRestore.class).finish(List.of(brand.id()));
+        scans.readRestores();
+
+        assertThat(robbed.item().verdict().state()).isEqualTo(State.STOLEN);
+        assertThat(buyer.item().verdict().owner().map(Owner::key))
+                .contains(buyer.secret().publicKey().base64());
+        assertThat(scans.look(label).verdict().state()).isEqualTo(State.SOLD);
+        assertThat(HiddenCodes.of(TestCodes.of(younger.ref()).item(0))).isEqualTo(hidden);
+        assertThat(notesOn(label)).singleElement().asString().contains("such as lot, expiry or description");
+        assertThat(notesOn(known.code(3))).isEmpty();
+        APPLICATION.settle();
+        assertThat(column("SELECT DISTINCT state FROM outbox")).containsExactly("FINAL");
+        assertThat(column("SELECT p.name FROM product p JOIN rm_product c USING (id, sheet_hash)"))
+                .containsExactlyInAnyOrder("Known", "GTIN " + brand.gtin(2));
+    }
+
+    @Test
+    void withoutANewerChainPagesAndOwnersAreToldWhatMayBeMissing() throws Exception {
+        TestOwner owner = OwnerScenes.registers(released(brand.product("Owned")).code(0));
+        try (TestPushService service = new TestPushService(Duration.ZERO)) {
+            TestPushService.Device phone =
+                    service.subscribe(APPLICATION.the(PushIdentity.class).publicKey());
+            TestOwner.done(APPLICATION
+                    .the(SubscribingOwners.class)
+                    .addPhone(owner.item(), owner.request("push", phone.address()), Language.ENGLISH));
+
+            restore(false, Optional.empty());
+            scans.readRestores();
+            do {
+                APPLICATION.deliverEvents();
+            } while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES));
+
+            assertThat(phone.take()).singleElement().asString().contains("reported it stolen, do that again");
+            assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
+        }
+    }
+
+    @AfterEach
+    void spareOtherTestsTheNotes() throws SQLException {
+        run(List.of("DELETE FROM jitracecontrol.restore_gap"));
+        scans.readRestores();
+    }
+
+    private TestChannel released(String product) {
+        TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
+        TestChannel.certified(asAdmin(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReleaseGoods(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
+        return goods;
+    }
+
+    private void sell(TestChannel goods, int index) {
+        assertThat(asAdmin(() -> APPLICATION
+                        .the(RecordingMovements.class)
+                        .record(new SellGoods(goods.items(index, index), TestChannel.HAMBURG))))
+                .isInstanceOf(Recorded.Waiting.class);
+    }
+
+    private List<String> notesOn(String code) {
+        return new Wording(scans.look(code).verdict(), Texts.in(Language.ENGLISH)).notes();
+    }
+
+    private List<String> dumpOfRows() throws IOException, SQLException {
+        return dump(database(brand.id()), column("SHOW TABLES").toArray(String[]::new)).stream()
+                .filter(statement -> !statement.startsWith("CREATE TABLE"))
+                .map(statement -> statement.replaceFirst("^DROP TABLE", "DELETE FROM"))
+                .toList();
+    }
+
     /** The parameters are the last migrations of each release. */
     @ParameterizedTest
     @CsvSource({"19, 3", "30, 5"})
@@ -424,7 +547,7 @@ class RestoreIT {
             throws SQLException {
         APPLICATION.clock().move(Duration.ofSeconds(2));
         try (Connection control = APPLICATION.connectAsAdministrator()) {
-            new RestoreMark(backup, APPLICATION.clock().instant(), keepKeys, entries).store(control);
+            new RestoreMark(backup, APPLICATION.clock().instant(), keepKeys, entries, Optional.empty()).store(control);
         }
         APPLICATION
                 .the(FinishingRestore.class)

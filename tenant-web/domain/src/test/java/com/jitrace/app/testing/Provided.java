@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.mail.SmtpTransport;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.SignOnSettings;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.security.Principal;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -207,5 +209,12 @@ class Provided {
     @Singleton
     static ChainRules chainRules() {
         return ChainRules.NEWEST;
+    }
+
+    /** Longer than in the product, so that a busy machine fails no test. */
+    @Produces
+    @Singleton
+    static DatabaseDeadline.Limit publicWait() {
+        return new DatabaseDeadline.Limit(Duration.ofMinutes(1));
     }
 }

@@ -127,6 +127,13 @@ public final class TestApplication {
         return new SecondServer(database);
     }
 
+    /** Drops what a restart would drop: the keys of batches, and the positions of read models. */
+    public void forgetCaches() throws ClassNotFoundException {
+        for (String bean : List.of("goods.code.KnownBatches", "sync.projection.ReadModelFollower")) {
+            beans.destroy(the(Class.forName("com.jitrace.app." + bean)));
+        }
+    }
+
     public ManualClock clock() {
         return the(Provided.class).clock();
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.start;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.organisation.key.ReplacingKey;
 import com.jitrace.app.restore.FinishingRestore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,9 +12,11 @@ class FinishingCommands {
     private final Settings settings;
     private final ReplacingKey key;
     private final FinishingRestore restore;
+    private final AnsweringScans scans;
 
     @Inject
-    FinishingCommands(Settings settings, ReplacingKey key, FinishingRestore restore) {
+    FinishingCommands(Settings settings, ReplacingKey key, FinishingRestore restore, AnsweringScans scans) {
+        this.scans = scans;
         this.settings = settings;
         this.key = key;
         this.restore = restore;
@@ -22,5 +25,6 @@ class FinishingCommands {
     void finish() {
         key.finish(settings.kekFile());
         restore.finish();
+        scans.readRestores();
     }
 }

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.key.KeyEncryptionKey;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.mail.MailTransport;
 import com.jitrace.app.organisation.signon.SignOnSettings;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -226,5 +227,11 @@ public class Provided {
                         : new ChainRules((int) databases
                                 .control(Sql.of("SELECT version FROM first_rules")::number)
                                 .longValue()));
+    }
+
+    @Produces
+    @Singleton
+    DatabaseDeadline.Limit publicWait() {
+        return new DatabaseDeadline.Limit(settings.publicWait());
     }
 }

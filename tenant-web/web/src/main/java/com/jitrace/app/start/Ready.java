@@ -1,7 +1,9 @@
 package com.jitrace.app.start;
 
 import com.jitrace.app.organisation.key.CheckingKeys;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Head;
@@ -20,15 +22,23 @@ import org.eclipse.microprofile.health.Readiness;
 @Readiness
 @ApplicationScoped
 public class Ready implements HealthCheck {
-    private final Organisations organisations;
     private final CheckingKeys keys;
     private final ChainGateway chain;
     private final CatchingUp catching;
     private final Started started;
+    private final Databases databases;
+    private final DatabaseDeadline.Limit limit;
 
     @Inject
-    Ready(Organisations organisations, CheckingKeys keys, ChainGateway chain, CatchingUp catching, Started started) {
-        this.organisations = organisations;
+    Ready(
+            CheckingKeys keys,
+            ChainGateway chain,
+            CatchingUp catching,
+            Started started,
+            Databases databases,
+            DatabaseDeadline.Limit limit) {
+        this.limit = limit;
+        this.databases = databases;
         this.keys = keys;
         this.chain = chain;
         this.catching = catching;
@@ -43,6 +53,12 @@ public class Ready implements HealthCheck {
                     .down()
                     .build();
         }
+        try (DatabaseDeadline deadline = limit.forReading()) {
+            return examine();
+        }
+    }
+
+    private HealthCheckResponse examine() {
         String database = database();
         String opened = database.equals("ok") ? keys() : "not known";
         Optional<String> lack = database.equals("ok") ? lack() : Optional.empty();
@@ -71,13 +87,13 @@ public class Ready implements HealthCheck {
             keys.check();
             return "ok";
         } catch (IllegalStateException e) {
-            return String.valueOf(e.getMessage());
+            return DatabaseDeadline.wasMissed() ? "not known" : String.valueOf(e.getMessage());
         }
     }
 
     private String database() {
         try {
-            organisations.count();
+            databases.readControl(Sql.of("SELECT 1")::number);
             return "ok";
         } catch (RuntimeException e) {
             return "does not answer: " + e.getClass().getSimpleName();

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param mailServer empty = none
  * @param identityProviders the origins that may be called for single sign-on, as listed
  * @param outboundHosts the servers in private networks that connections may call, as listed
+ * @param publicWait how long a public request waits for the database
  */
 record Settings(
         Path home,
@@ -50,7 +52,10 @@ record Settings(
         Optional<MailTransport> mailServer,
         String identityProviders,
         String outboundHosts,
-        Optional<ChainRules> rules) {
+        Optional<ChainRules> rules,
+        Duration publicWait) {
+    private static final String PUBLIC_WAIT_MILLIS = "1000";
+
     static Settings read(UnaryOperator<@Nullable String> property, UnaryOperator<@Nullable String> environment) {
         Source source = new Source(property, environment);
         Path home = Path.of(source.find("JITRACE_HOME").orElse("work")).toAbsolutePath();
@@ -77,7 +82,9 @@ record Settings(
                                 mailTokens(source))),
                 source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""),
                 source.find("JITRACE_OUTBOUND_HOSTS").orElse(""),
-                source.find("JITRACE_CHAIN_RULES").map(ChainRules::read));
+                source.find("JITRACE_CHAIN_RULES").map(ChainRules::read),
+                Duration.ofMillis(
+                        Long.parseLong(source.find("JITRACE_PUBLIC_WAIT_MILLIS").orElse(PUBLIC_WAIT_MILLIS))));
     }
 
     private static Optional<MailTokens> mailTokens(Source source) {

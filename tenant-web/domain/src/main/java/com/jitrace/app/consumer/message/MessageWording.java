@@ -82,7 +82,7 @@ class MessageWording {
                 BrandNews.newest(session, Sql.of("id = ?", topic.name())).stream()
                         .findFirst()
                         .map(news -> new Words(text.say(key, brand, news.title()), news.text()));
-            case NEW_KEY, DISPUTE, TAKER_READY, SERVICE ->
+            case NEW_KEY, DISPUTE, TAKER_READY, SERVICE, RESTORE ->
                 Optional.of(new Words(text.say(key, product), text.say(key + ".text", brand)));
         };
     }

@@ -26,7 +26,7 @@ class OwnerNotifications implements Subscriber {
     private static final String NEW_KEY = ENTRY + "recover-notice";
     private static final String DISPUTE = ENTRY + "dispute";
     private static final Set<String> TYPES = Stream.concat(
-                    Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReady.TYPE, ServiceRecorded.TYPE),
+                    Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReady.TYPE, ServiceRecorded.TYPE, OwnersRecordsLost.TYPE),
                     ContactRows.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
 
@@ -85,6 +85,11 @@ class OwnerNotifications implements Subscriber {
                         Topic.Kind.SERVICE,
                         event.key(),
                         event.as(ServiceRecorded.class).item());
+            case OwnersRecordsLost.TYPE ->
+                sending.add(
+                        session,
+                        new Topic(Topic.Kind.RESTORE, event.key()),
+                        new ContactRows(session).audience(Sql.of("TRUE")));
             case TakerReady.TYPE -> {
                 TakerReady ready = event.as(TakerReady.class);
                 tell(session, Topic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());

@@ -14,6 +14,7 @@ record Topic(Kind kind, String name) {
         DISPUTE("item"),
         TAKER_READY("give"),
         SERVICE("item"),
+        RESTORE("item"),
         NEWS("messages");
 
         /** Of the app, to which the message leads. */

@@ -1,12 +1,13 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.AwaitingProjection;
 import com.jitrace.chain.entry.ItemName;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /** Finds the item of an owner's request. The brand follows from the code, as for a verdict. */
 @ApplicationScoped
 public class OwnableItems {
-    private final Verifying verifying;
+    private final AnsweringScans scans;
     private final Proving proving;
     private final Organisations organisations;
     private final RevealingCodes revealing;
@@ -25,12 +26,12 @@ public class OwnableItems {
 
     @Inject
     OwnableItems(
-            Verifying verifying,
+            AnsweringScans scans,
             Proving proving,
             Organisations organisations,
             RevealingCodes revealing,
             AwaitingProjection projection) {
-        this.verifying = verifying;
+        this.scans = scans;
         this.proving = proving;
         this.organisations = organisations;
         this.revealing = revealing;
@@ -39,10 +40,10 @@ public class OwnableItems {
 
     /** Empty if no brand issued the code; throws if the record is out of reach. */
     public Optional<OwnableItem> find(String code) {
-        ProvableVerdict found = verifying.look(code);
+        ProvableVerdict found = scans.look(code);
         Verdict verdict = found.verdict();
         if (verdict.state() == State.UNAVAILABLE) {
-            throw new IllegalStateException("the record is out of reach; the log has the reason");
+            throw Databases.unavailable("the record is out of reach; the log has the reason");
         }
         return verdict.item()
                 .map(item -> new OwnableItem(

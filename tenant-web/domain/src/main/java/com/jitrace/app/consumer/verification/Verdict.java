@@ -61,7 +61,32 @@ public record Verdict(
         inside = List.copyOf(inside);
     }
 
-    Verdict with(State newState, Reason further) {
+    public static Verdict withoutItem(State state, String code, String brand, Optional<Recall> recall, long now) {
+        return new Verdict(
+                state,
+                code,
+                Optional.empty(),
+                brand,
+                "",
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                recall,
+                "",
+                Standing.NONE,
+                new Record(0, 0, now, List.of()),
+                ItemLabel.NONE,
+                PackReasons.NONE);
+    }
+
+    /** Whether it was given without the database. */
+    public boolean isWithoutDatabase() {
+        return state == State.UNAVAILABLE || (item.isEmpty() && product.isEmpty() && !brand.isEmpty());
+    }
+
+    public Verdict with(State newState, Reason further) {
         return new Verdict(
                 newState,
                 code,
@@ -169,6 +194,11 @@ public record Verdict(
             String scope, String subject, String reason, String remedy, Map<String, RecallNotice> translations) {
         public Recall(String scope, String subject, String reason, String remedy) {
             this(scope, subject, reason, remedy, Map.of());
+        }
+
+        /** Whether only the chain's short code is at hand in place of the brand's words. */
+        boolean lacksWords() {
+            return remedy.isEmpty() && reason.matches("[a-z0-9-]*");
         }
 
         Recall in(Texts reader) {

@@ -7,7 +7,6 @@ import com.jitrace.app.goods.code.Code;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
@@ -140,23 +139,7 @@ public class Verifying {
     }
 
     private static ProvableVerdict nothing(State state, String code, long now) {
-        Verdict verdict = new Verdict(
-                state,
-                code,
-                Optional.empty(),
-                "",
-                "",
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                "",
-                Verdict.Standing.NONE,
-                new Verdict.Record(0, 0, now, List.of()),
-                ItemLabel.NONE,
-                PackReasons.NONE);
+        Verdict verdict = Verdict.withoutItem(state, code, "", Optional.empty(), now);
         return new ProvableVerdict(verdict, Optional.empty(), Optional.empty());
     }
 }

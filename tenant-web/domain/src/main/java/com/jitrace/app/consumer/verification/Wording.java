@@ -17,6 +17,11 @@ import java.util.stream.Stream;
 
 /** The texts of a verdict in one language, for pages and JSON. */
 public record Wording(Verdict verdict, Texts text) {
+    /** The details of reasons that a restore adds; their argument is the day of its backup. */
+    public static final String RECORDS_LOST = "status.records-lost";
+
+    public static final String DETAILS_LOST = "status.details-lost";
+
     private static final int COMPARISON_PLACE = 4;
 
     /** red, amber, green, blue or grey. An item that a pack advises against is at least amber. */
@@ -88,6 +93,9 @@ public record Wording(Verdict verdict, Texts text) {
                 .flatMap(Owner::recovery)
                 .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
         registrationNote().ifPresent(notes::add);
+        verdict.reasons().stream()
+                .filter(reason -> isOfRestore(reason) || verdict.state() == State.UNAVAILABLE)
+                .forEach(reason -> notes.add(why(reason)));
         for (Verdict.Recall possible : verdict.label().possibleRecalls()) {
             Object[] words = recall(possible.in(text));
             notes.add(text.say(
@@ -109,6 +117,10 @@ public record Wording(Verdict verdict, Texts text) {
             notes.add(text.say("note.age-seconds", verdict.record().ageSeconds()));
         }
         return notes;
+    }
+
+    private static boolean isOfRestore(Verdict.Reason reason) {
+        return reason.detail().equals(RECORDS_LOST) || reason.detail().equals(DETAILS_LOST);
     }
 
     private Optional<String> registrationNote() {
@@ -145,7 +157,9 @@ public record Wording(Verdict verdict, Texts text) {
     /** The second part: what this means, and what to do. */
     public String advice() {
         Variant variant = variant();
-        if (verdict.state() != State.SOLD) {
+        if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
+            return text.say("verdict.RECALLED.general", verdict.brand());
+        } else if (verdict.state() != State.SOLD) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values(variant));
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
             return recorded() + " " + text.say("verdict." + variant.key() + ".text", values(variant));
@@ -296,6 +310,9 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** A question's answer as a sentence. */
     public String why(Verdict.Reason reason) {
+        if (isOfRestore(reason)) {
+            return text.say("why." + reason.detail(), day(LocalDate.parse(reason.argument())));
+        }
         return switch (reason.question()) {
             case ISSUED ->
                 text.say(

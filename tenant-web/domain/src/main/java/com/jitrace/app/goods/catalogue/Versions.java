@@ -1,7 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -24,15 +25,23 @@ class Versions {
     private final Commitments commitments;
     private final Documents documents;
     private final Outbox outbox;
-    private final Ids ids;
+    private final Keyring keyring;
+    private final Databases databases;
 
     @Inject
-    Versions(Clock clock, Commitments commitments, Documents documents, Outbox outbox, Ids ids) {
+    Versions(
+            Clock clock,
+            Commitments commitments,
+            Documents documents,
+            Outbox outbox,
+            Keyring keyring,
+            Databases databases) {
+        this.databases = databases;
+        this.keyring = keyring;
         this.clock = clock;
         this.commitments = commitments;
         this.documents = documents;
         this.outbox = outbox;
-        this.ids = ids;
     }
 
     static Optional<Product> product(Session session, Gtin gtin) {
@@ -50,7 +59,8 @@ class Versions {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
-            Product added = new Product(ids.next(), gtin.value(), clock.millis());
+            String id = keyring.derived(session, databases.workingFor()).productId(gtin.value());
+            Product added = new Product(id, gtin.value(), clock.millis());
             session.persist(added);
             return added;
         });

@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -7,6 +10,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.outbox.CertifiedDecisions;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -48,9 +52,11 @@ public class IssuingCodes implements JobHandler {
     private final Databases databases;
     private final Keyring keyring;
     private final Outbox outbox;
+    private final Catalogue catalogue;
 
     @Inject
-    IssuingCodes(Databases databases, Keyring keyring, Outbox outbox) {
+    IssuingCodes(Databases databases, Keyring keyring, Outbox outbox, Catalogue catalogue) {
+        this.catalogue = catalogue;
         this.databases = databases;
         this.keyring = keyring;
         this.outbox = outbox;
@@ -98,6 +104,42 @@ public class IssuingCodes implements JobHandler {
                 tree.root().hex());
         batch.sent(tree, outbox.add(session, who.organisation(), licence.brand(), "issue", who, List.of(issue)));
         return batch.outboxId();
+    }
+
+    /**
+     * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
+     * gave it a random key.
+     */
+    public boolean recover(OrganisationId brand, CertifiedDecisions.Certified certified, Issue issue) {
+        Optional<CodeBatch> found = databases.of(
+                brand,
+                session -> Optional.ofNullable(session.find(CodeBatch.class, issue.batch()))
+                        .or(() -> withDerivedKey(session, brand, issue, certified.time())));
+        if (found.isEmpty() || found.get().state() == CodeBatch.State.SENT) {
+            return found.isPresent();
+        }
+        CodeBatch batch = found.get();
+        byte[] key =
+                databases.of(brand, session -> keyring.unwrapBatchKey(session, brand, batch.ref(), batch.wrappedKey()));
+        CommitmentTree tree = new Unissued(batch, key).tree();
+        return tree.root().hex().equals(issue.root())
+                && databases.of(brand, session -> {
+                    session.merge(batch).sent(tree, new CertifiedDecisions(session).add(certified, issue));
+                    session.persist(new CodeTree(issue.batch(), tree));
+                    session.flush();
+                    // whether its labels have hidden codes is lost too, and their buyers must be able to register
+                    HiddenCodeRanges.add(session, issue.batch(), 0, issue.count() - 1);
+                    return true;
+                });
+    }
+
+    private Optional<CodeBatch> withDerivedKey(Session session, OrganisationId brand, Issue issue, long time) {
+        byte[] key = keyring.derived(session, brand).batchKey(issue.batch());
+        return catalogue
+                .find(session, issue.product())
+                .map(product -> new CodeBatch(
+                                issue.batch(), product.id(), new Gtin(product.gtin()), issue.count(), issue.licence())
+                        .ordered("", keyring.wrapBatchKey(session, brand, issue.batch(), key), "", time));
     }
 
     /** Frees the quota. */

@@ -36,7 +36,11 @@ class StartingIssues {
 
     OrderingCodes.Ordered keep(Session session, SignedIn who, CodeBatch batch, String job) {
         String ref = batch.ref();
-        byte[] wrapped = keyring.wrapBatchKey(session, who.organisation(), ref, keyring.newBatchKey());
+        byte[] wrapped = keyring.wrapBatchKey(
+                session,
+                who.organisation(),
+                ref,
+                keyring.derived(session, who.organisation()).batchKey(ref));
         session.persist(batch.ordered(job, wrapped, who.accountId(), clock.millis()));
         return new OrderingCodes.Ordered(ref, job);
     }

@@ -67,9 +67,13 @@ public class Keyring {
                 key.partyId());
     }
 
-    /** A new random batch key (32 bytes). */
-    public byte[] newBatchKey() {
+    /** A new random key (32 bytes). */
+    public byte[] newKey() {
         return random();
+    }
+
+    public DerivedKeys derived(Session session, OrganisationId organisation) {
+        return new DerivedKeys(organisationKey(session, organisation));
     }
 
     /** Wraps the key of a batch of codes for storage beside the batch. */

@@ -143,6 +143,11 @@ public class Databases {
         return finish(within(control, Placement.CONTROL, work));
     }
 
+    /** An exception that is answered like a database that cannot be reached. */
+    public static RuntimeException unavailable(String reason) {
+        return new NoConnection(reason).unchecked();
+    }
+
     /** The organisation in whose database this thread's open transaction works. */
     public OrganisationId workingFor() {
         return Optional.ofNullable(working.get())

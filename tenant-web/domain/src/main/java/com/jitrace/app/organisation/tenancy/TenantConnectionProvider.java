@@ -1,9 +1,11 @@
 package com.jitrace.app.organisation.tenancy;
 
+import com.jitrace.app.organisation.tenancy.orm.ReadableMetaData;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -74,7 +76,11 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
             return connection;
         } catch (SQLException e) {
             try (connection) {
-                forgetDatabase(connection);
+                try {
+                    forgetDatabase(connection);
+                } finally {
+                    endDeadline(connection);
+                }
             } catch (SQLException further) {
                 e.addSuppressed(further);
             }
@@ -102,12 +108,18 @@ public final class TenantConnectionProvider implements MultiTenantConnectionProv
     @Override
     public void releaseConnection(String tenant, Connection connection) throws SQLException {
         LENT.decrementAndGet();
+        endDeadline(connection);
         connection.close();
     }
 
+    private static void endDeadline(Connection connection) {
+        DatabaseDeadline.current().ifPresent(deadline -> deadline.release(connection));
+    }
+
     private Connection borrow(int server) throws SQLException {
-        return pools.computeIfAbsent(server, number -> new ServerPool(number, lookUp.apply(number)))
-                .borrow();
+        ServerPool pool = pools.computeIfAbsent(server, number -> new ServerPool(number, lookUp.apply(number)));
+        Optional<DatabaseDeadline> deadline = DatabaseDeadline.current();
+        return deadline.isPresent() ? deadline.get().borrow(server, pool) : pool.borrow();
     }
 
     @Override

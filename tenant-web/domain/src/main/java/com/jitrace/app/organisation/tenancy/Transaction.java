@@ -51,6 +51,7 @@ final class Transaction implements AutoCloseable {
             refuseSecond(jta, database);
             jta.setTransactionTimeout(SECONDS_MAX);
             jta.begin();
+            DatabaseDeadline.noteTransaction(true);
         } catch (Exception e) {
             throw asUnchecked(e);
         }
@@ -148,6 +149,7 @@ final class Transaction implements AutoCloseable {
 
     /** Does nothing when the transaction has ended. */
     private static void rollBack(UserTransaction jta) {
+        DatabaseDeadline.noteTransaction(false);
         try {
             if (jta.getStatus() != Status.STATUS_NO_TRANSACTION) {
                 jta.rollback();

@@ -37,6 +37,9 @@ public class MeasuringRequests implements Filter {
             answer.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             return;
         }
+        if (inFlight.isDraining() && request.getProtocol().equals("HTTP/1.1")) {
+            answer.setHeader("Connection", "close");
+        }
         String id = HexFormat.of().toHexDigits(random.nextInt());
         answer.setHeader(RequestId.HEADER, id);
         long begun = System.nanoTime();

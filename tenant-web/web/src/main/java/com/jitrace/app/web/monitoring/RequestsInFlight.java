@@ -10,6 +10,11 @@ import java.util.concurrent.TimeUnit;
 public class RequestsInFlight implements Measures {
     private static final long FINISH_MILLIS_MAX = 10_000;
 
+    /** Enough for a connection that was just accepted to bring its request, and for the last answer to leave. */
+    private static final long QUIET_MILLIS = 250;
+
+    private volatile boolean draining;
+    private long answered;
     private int count;
     private boolean stopping;
 
@@ -23,7 +28,27 @@ public class RequestsInFlight implements Measures {
 
     synchronized void leave() {
         count--;
+        answered++;
         notifyAll();
+    }
+
+    boolean isDraining() {
+        return draining;
+    }
+
+    /** Call it when the port takes no new connections. Returns when the open ones have been quiet for a moment, or after ten seconds. */
+    public synchronized void drain() {
+        draining = true;
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FINISH_MILLIS_MAX);
+        try {
+            long before = -1;
+            while ((count > 0 || answered > before) && until - System.nanoTime() > 0) {
+                before = answered;
+                wait(QUIET_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Refuses new requests from now on, and returns when the others are answered, or after ten seconds. */

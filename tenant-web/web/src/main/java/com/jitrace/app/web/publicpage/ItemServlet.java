@@ -1,12 +1,13 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.limit.Busy;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
@@ -24,21 +25,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hibernate.JDBCException;
 
 /** Answers requests for the address of a printed code: browsers get a page, API clients the verdict as JSON. */
 @WebServlet({"/01/*", "/c/*"})
 public class ItemServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final String NO_GTIN = "0".repeat(14);
-    private final transient Verifying verifying;
+    private final transient AnsweringScans scans;
     private final transient PageMaker pages;
     private final transient BaseUrl baseUrl;
     private final transient LinkAnswers links;
     private final transient GuessDesk guesses;
 
     @Inject
-    public ItemServlet(Verifying verifying, PageMaker pages, BaseUrl baseUrl, LinkAnswers links, GuessDesk guesses) {
-        this.verifying = verifying;
+    public ItemServlet(AnsweringScans scans, PageMaker pages, BaseUrl baseUrl, LinkAnswers links, GuessDesk guesses) {
+        this.scans = scans;
         this.pages = pages;
         this.baseUrl = baseUrl;
         this.links = links;
@@ -85,7 +87,7 @@ public class ItemServlet extends HttpServlet {
         if (data == null || mac == null || !request.getMethod().equals("GET")) {
             return Optional.empty();
         }
-        String receipt = verifying.redeemTap(asked.address().serial(), data, mac, visit(request));
+        String receipt = scans.redeemTap(asked.address().serial(), data, mac, visit(request));
         return receipt.isEmpty() ? Optional.empty() : Optional.of(asked.link("tap=" + receipt));
     }
 
@@ -99,18 +101,31 @@ public class ItemServlet extends HttpServlet {
             throws ServletException, IOException {
         Visit visit = visit(request);
         Address address = asked.address();
-        Verdict verdict = verifying.check(address.gtin(), address.serial(), asked.region(), visit);
+        Verdict verdict = scans.check(address.gtin(), address.serial(), asked.region(), visit);
         if (verdict.state() == State.UNKNOWN
                 && !verdict.isGuessable()
                 && guesses.turnedAway(request, response, address)) {
             return;
         }
-        ItemPage page = pages.page(verdict, asked, languages(request));
+        ItemPage page = page(verdict, asked, request);
+        if (page.state().equals(State.UNAVAILABLE.name())) {
+            response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+            response.setIntHeader("Retry-After", Busy.RETRY_AFTER_SECONDS);
+        }
         // lets the browser load the picture while it still reads the page, because it is the largest element of the
         // first screen
         page.firstPicture()
                 .ifPresent(picture -> response.addHeader("Link", "<" + picture + ">; rel=\"preload\"; as=\"image\""));
         pages.answer(page, request, response);
+    }
+
+    private ItemPage page(Verdict verdict, PageRequest asked, HttpServletRequest request) {
+        try {
+            return pages.page(verdict, asked, languages(request));
+        } catch (JDBCException e) {
+            log("a page is answered without the database: " + e.getSQLException());
+            return pages.page(scans.withoutDatabase(verdict), asked, languages(request));
+        }
     }
 
     /** Answers addresses that are no valid GS1 Digital Link with status 400; a browser also gets the page of a mistyped or unknown code. */

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** What the chain proves about an item, and the data that identify this answer. */
 public final class ProofSection {
-    private static final Set<State> NOTHING_PROVED = Set.of(State.UNKNOWN, State.MISTYPED, State.UNAVAILABLE);
+    private static final Set<State> NOTHING_PROVED = Set.of(State.UNKNOWN, State.MISTYPED);
 
     private final Verdict verdict;
     private final Texts text;
@@ -24,6 +24,9 @@ public final class ProofSection {
     public String proofSentence() {
         if (verdict.isGuessable()) {
             return text.say("why.serial.guessable");
+        }
+        if (verdict.isWithoutDatabase()) {
+            return text.say("proof.UNAVAILABLE");
         }
         String which =
                 NOTHING_PROVED.contains(verdict.state()) ? verdict.state().name() : "known";

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.limit.Busy;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
@@ -26,6 +27,10 @@ public final class Answering {
                 response.setHeader(name, value);
             }
         });
+        if (refusal.problem().status() == HttpServletResponse.SC_SERVICE_UNAVAILABLE
+                && !response.containsHeader("Retry-After")) {
+            response.setHeader("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS));
+        }
         boolean page = wantsPage(request);
         byte[] body = (page ? page(request, refusal) : refusal.problem().toJson()).getBytes(StandardCharsets.UTF_8);
         response.setContentType(page ? "text/html;charset=UTF-8" : Problem.MEDIA_TYPE);

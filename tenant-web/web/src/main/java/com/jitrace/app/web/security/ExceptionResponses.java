@@ -3,6 +3,7 @@ package com.jitrace.app.web.security;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.session.FactorDue;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.LostRace;
 import com.jitrace.app.sync.chainstatus.ChainUnavailable;
 import java.lang.System.Logger;
@@ -89,6 +90,9 @@ final class ExceptionResponses {
             }
             cause = cause.getCause();
         }
+        if (DatabaseDeadline.wasMissed()) {
+            return databaseAway(thrown);
+        }
         // it was repeated already, so many others want the same rows
         return LostRace.isIn(thrown) ? busy() : broken(thrown);
     }
@@ -121,7 +125,7 @@ final class ExceptionResponses {
                 Map.of("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS)));
     }
 
-    private static Refusal databaseAway(SQLException why) {
+    private static Refusal databaseAway(Throwable why) {
         LOG.log(Level.WARNING, "a request failed because the database is unavailable: {0}", why.getMessage());
         return new Refusal(
                 new Problem(

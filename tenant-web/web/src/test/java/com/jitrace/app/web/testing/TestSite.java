@@ -4,6 +4,7 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.PublicDeadlineFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
@@ -73,6 +74,7 @@ final class TestSite {
         web.getServletHandler().setDecodeAmbiguousURIs(true);
         EnumSet<DispatcherType> requests = EnumSet.of(DispatcherType.REQUEST);
         web.addFilter(new ContainerRequests(), "/*", requests);
+        web.addFilter(application.the(PublicDeadlineFilter.class), "/*", requests);
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
         web.addFilter(application.the(SupportFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);

@@ -19,6 +19,7 @@ import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.DescriptionServlet;
 import com.jitrace.app.web.sdk.SdkServlet;
 import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.PublicDeadlineFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -70,6 +71,7 @@ public final class WebBeans implements Extension {
             HiddenCodeLimiter.class,
             Idempotency.class,
             ProjectionFilter.class,
+            PublicDeadlineFilter.class,
             LinkAnswers.class,
             VendorCodes.class,
             LegalLinks.class,

@@ -48,7 +48,7 @@ public class SerialTexts {
     public boolean createSecret(Session session, OrganisationId brand) {
         Sql.of(
                         "INSERT INTO serial_key (id, wrapped_key) VALUES (1, ?) ON DUPLICATE KEY UPDATE id = id",
-                        keyring.wrapSecret(session, brand, KEY_KIND, "", keyring.newBatchKey()))
+                        keyring.wrapSecret(session, brand, KEY_KIND, "", keyring.newKey()))
                 .execute(session);
         return true;
     }

@@ -66,6 +66,10 @@ public class RestorePage implements WorkWaiting {
         return restores().stream().allMatch(ReadingRestores.Restore::compared);
     }
 
+    private boolean isAdopted() {
+        return restores().stream().allMatch(ReadingRestores.Restore::adopted);
+    }
+
     public boolean isAdministrator() {
         if (administrator == null) {
             administrator = accounts.administrators(user.required().organisation())
@@ -79,13 +83,17 @@ public class RestorePage implements WorkWaiting {
         SignedIn who = user.required();
         List<String> all = new ArrayList<>();
         if (who.has(Role.BRAND_ADMIN)) {
-            all.addAll(List.of("recalls", "codes", "tags", "code-access", "settings", "owners"));
+            all.addAll(
+                    isAdopted()
+                            ? List.of("lots", "prints", "serials", "contacts")
+                            : List.of("recalls", "codes", "owners"));
+            all.addAll(List.of("tags", "code-access", "settings"));
         }
         if (isAdministrator()) {
             all.addAll(List.of("people", who.has(Role.OPERATOR) ? "customers" : "partners", "links"));
         }
         if (!who.has(Role.OPERATOR) && !who.has(Role.AUDITOR)) {
-            all.add("goods");
+            all.add(isAdopted() ? "details" : "goods");
         }
         all.add("password");
         return all;

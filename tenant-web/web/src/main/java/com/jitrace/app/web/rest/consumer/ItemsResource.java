@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.organisation.account.Scope;
@@ -62,7 +62,7 @@ public class ItemsResource {
     }
 
     @Inject
-    private Verifying verifying;
+    private AnsweringScans scans;
 
     @Inject
     private Proving proving;
@@ -94,7 +94,7 @@ public class ItemsResource {
         UnaryOperator<Visit> tapping =
                 visit -> data == null || mac == null || !http.getMethod().equals("GET")
                         ? visit
-                        : visit.withTap(verifying.redeemTap(address.serial(), data, mac, visit));
+                        : visit.withTap(scans.redeemTap(address.serial(), data, mac, visit));
         return answer(address, Optional.ofNullable(region), Optional.ofNullable(language), tapping);
     }
 
@@ -133,7 +133,7 @@ public class ItemsResource {
         if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
             throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
         }
-        ProvableVerdict answer = verifying.checkToProve(
+        ProvableVerdict answer = scans.checkToProve(
                 address.namedGtin(),
                 address.serial(),
                 region,

@@ -1,4 +1,4 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.organisation.tenancy.orm;
 
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.MariaDBDialect;

@@ -1,4 +1,4 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.organisation.tenancy.orm;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Lets Hibernate read product and version of a MariaDB 11 or newer. Connector/J takes it for a MySQL by its number and asks for reserved words in a
  * column that only MySQL has; Hibernate then gives up. It does not use the words, so an empty list is enough.
  */
-final class ReadableMetaData {
+public final class ReadableMetaData {
     private ReadableMetaData() {}
 
-    static Connection of(Connection connection) {
+    public static Connection of(Connection connection) {
         return (Connection) Proxy.newProxyInstance(
                 ReadableMetaData.class.getClassLoader(),
                 new Class<?>[] {Connection.class},

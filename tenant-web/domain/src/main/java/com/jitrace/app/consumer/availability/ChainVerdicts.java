@@ -1,0 +1,82 @@
+package com.jitrace.app.consumer.availability;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Says what this node's chain knows against an item while its database fails. It never gives good news, because the database may know more. */
+@ApplicationScoped
+class ChainVerdicts {
+    private static final Logger LOG = Logger.getLogger(ChainVerdicts.class.getName());
+
+    private final ChainGateway chain;
+    private final CodeLookup codeLookup;
+
+    @Inject
+    ChainVerdicts(ChainGateway chain, CodeLookup codeLookup) {
+        this.chain = chain;
+        this.codeLookup = codeLookup;
+    }
+
+    /** @param asked gives the code and the time */
+    Verdict of(Optional<String> gtin, Verdict asked) {
+        try {
+            return Code.read(asked.code())
+                    .flatMap(code -> find(gtin, code))
+                    .map(item -> judge(asked, item))
+                    .orElseGet(() -> unavailable(asked));
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "the chain could not answer in place of the database: {0}", e.toString());
+            return unavailable(asked);
+        }
+    }
+
+    private Optional<ChainItem> find(Optional<String> gtin, Code code) {
+        Optional<IssuedItem> issued;
+        try {
+            issued = codeLookup.locate(code);
+        } catch (RuntimeException e) {
+            LOG.log(Level.FINE, "the batch's key is not in memory, so only recalls of all its items are found", e);
+            return ChainItem.read(chain, code.ref(), Optional.empty());
+        }
+        return issued.filter(item -> gtin.map(item.gtin().value()::equals).orElse(true))
+                .flatMap(item -> ChainItem.read(chain, item.ref(), Optional.of(item.index())));
+    }
+
+    private static Verdict judge(Verdict asked, ChainItem item) {
+        Optional<Verdict.Recall> recall =
+                item.recallScope().map(scope -> asked.recall().orElseGet(() -> new Verdict.Recall(scope, "", "", "")));
+        Verdict known = withoutItem(asked, item.brand(), recall);
+        if (recall.isPresent()) {
+            return known.with(State.RECALLED, status("recalled"));
+        } else if (item.isStolen()) {
+            return known.with(State.STOLEN, status("stolen"));
+        }
+        return switch (item.status()) {
+            case "cancelled", "destroyed" -> known.with(State.CANCELLED, status(item.status()));
+            case "sold", "owned" -> unavailable(asked).with(State.UNAVAILABLE, status("sold"));
+            default -> unavailable(asked);
+        };
+    }
+
+    private static Verdict.Reason status(String word) {
+        return new Verdict.Reason(Verdict.Question.STATUS, Verdict.Answer.DIFFERS, "status." + word, "");
+    }
+
+    private static Verdict unavailable(Verdict asked) {
+        return withoutItem(asked, "", Optional.empty());
+    }
+
+    private static Verdict withoutItem(Verdict asked, String brand, Optional<Verdict.Recall> recall) {
+        return Verdict.withoutItem(
+                State.UNAVAILABLE, asked.code(), brand, recall, asked.record().checkedAt());
+    }
+}

@@ -1,0 +1,72 @@
+package com.jitrace.app.consumer.availability;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/**
+ * The time between a backup and its restore, in milliseconds since 1970.
+ *
+ * @param losesEntries whether the chain's entries of that time are lost, and not only their details
+ * @param incomplete the ids of products that were described in that time, and the refs of batches whose codes are lost
+ */
+public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, Set<String> incomplete) {
+    /** For notes on items that may not be concerned. */
+    private static final Duration GENERAL_NOTE_FOR = Duration.ofDays(30);
+
+    public void store(Session control) {
+        Sql.of(
+                        "REPLACE INTO restore_gap (backup_at, restored_at, loses_entries, incomplete) VALUES (?)",
+                        List.of(backupAt, restoredAt, losesEntries, String.join(" ", incomplete)))
+                .execute(control);
+    }
+
+    static List<RestoreGap> newestFirst(Session control) {
+        return Sql.of(
+                        "SELECT backup_at, restored_at, loses_entries, incomplete FROM restore_gap ORDER BY restored_at DESC")
+                .list(
+                        control,
+                        row -> new RestoreGap(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getBoolean(3),
+                                Set.of(row.getString(4).split(" "))));
+    }
+
+    /** What this verdict may lack. */
+    Optional<Verdict.Reason> noteOn(Verdict verdict) {
+        boolean recent = verdict.record().checkedAt() - restoredAt < GENERAL_NOTE_FOR.toMillis();
+        if (verdict.item().isEmpty()) {
+            boolean lost = (recent && losesEntries)
+                    || Code.read(verdict.code())
+                            .filter(code -> incomplete.contains(code.ref()))
+                            .isPresent();
+            return note(Wording.RECORDS_LOST, verdict.state() == State.UNKNOWN && lost);
+        } else if (losesEntries) {
+            return note(Wording.RECORDS_LOST, recent);
+        }
+        return note(
+                Wording.DETAILS_LOST,
+                (recent && incomplete.contains(verdict.item().get().productId()))
+                        || verdict.events().stream()
+                                .anyMatch(event -> backupAt < event.blockTime() && event.blockTime() <= restoredAt));
+    }
+
+    private Optional<Verdict.Reason> note(String detail, boolean applies) {
+        return applies
+                ? Optional.of(new Verdict.Reason(
+                        Verdict.Question.STATUS,
+                        Verdict.Answer.NOT_CHECKED,
+                        detail,
+                        TimeZones.day(backupAt, "").toString()))
+                : Optional.empty();
+    }
+}

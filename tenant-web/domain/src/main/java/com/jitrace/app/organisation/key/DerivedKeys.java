@@ -1,0 +1,59 @@
+package com.jitrace.app.organisation.key;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.bouncycastle.crypto.BlockCipher;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.engines.AESEngine;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
+import org.bouncycastle.crypto.params.KeyParameter;
+
+/** What follows from an organisation's key, so that an older backup and the chain together give all its codes (docs/spec/codes.md). */
+public final class DerivedKeys {
+    private static final int KEY_BYTES = 32;
+    private static final String BEFORE_GTIN = "01";
+
+    private final byte[] organisationKey;
+
+    DerivedKeys(byte[] organisationKey) {
+        this.organisationKey = organisationKey;
+    }
+
+    public byte[] batchKey(String ref) {
+        return derive(ref, "batch-key");
+    }
+
+    /** @param gtin 14 digits */
+    public String productId(String gtin) {
+        return HexFormat.of().formatHex(cipher(true, ascii(BEFORE_GTIN + gtin)));
+    }
+
+    /** Empty for the random ids of earlier releases. */
+    public Optional<String> gtinOf(String productId) {
+        return Optional.of(new String(cipher(false, HexFormat.of().parseHex(productId)), StandardCharsets.US_ASCII))
+                .filter(text -> text.matches(BEFORE_GTIN + "[0-9]{14}"))
+                .map(text -> text.substring(BEFORE_GTIN.length()));
+    }
+
+    private byte[] cipher(boolean encrypts, byte[] block) {
+        BlockCipher aes = AESEngine.newInstance();
+        aes.init(encrypts, new KeyParameter(derive("", "product-id")));
+        byte[] result = new byte[aes.getBlockSize()];
+        aes.processBlock(block, 0, result, 0);
+        return result;
+    }
+
+    private byte[] derive(String salt, String use) {
+        HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
+        hkdf.init(new HKDFParameters(organisationKey, ascii(salt), ascii("jitrace/v1/" + use)));
+        byte[] key = new byte[KEY_BYTES];
+        hkdf.generateBytes(key, 0, key.length);
+        return key;
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

@@ -1,0 +1,5 @@
+/** Adapts the start of Hibernate to the database servers and to the application server. */
+@NullMarked
+package com.jitrace.app.organisation.tenancy.orm;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,129 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.goods.catalogue.RecoveringProducts;
+import com.jitrace.app.goods.code.IssuingCodes;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.StartRefused;
+import com.jitrace.app.sync.outbox.CertifiedDecisions;
+import com.jitrace.app.sync.outbox.CertifiedDecisions.Certified;
+import com.jitrace.app.sync.outbox.CertifiedDecisions.OpenDecision;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.Product;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.gateway.CertifiedBlock;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Logger;
+
+/** Brings restored databases up to the blocks that were taken over from a newer chain. Each step is repeatable. */
+@ApplicationScoped
+class KeepingLaterBlocks {
+    private static final Logger LOG = Logger.getLogger(KeepingLaterBlocks.class.getName());
+    private static final int BLOCKS_AT_ONCE = 50;
+    private static final long BLOCK_WAIT_MILLIS_MAX = 30_000;
+
+    private final Databases databases;
+    private final ChainGateway chain;
+    private final Projector projector;
+    private final Organisations organisations;
+    private final RecoveringProducts products;
+    private final IssuingCodes issuing;
+
+    @Inject
+    KeepingLaterBlocks(
+            Databases databases,
+            ChainGateway chain,
+            Projector projector,
+            Organisations organisations,
+            RecoveringProducts products,
+            IssuingCodes issuing) {
+        this.databases = databases;
+        this.chain = chain;
+        this.projector = projector;
+        this.organisations = organisations;
+        this.products = products;
+        this.issuing = issuing;
+    }
+
+    /** A node that has joined its network again fetches the blocks first. */
+    void awaitChain(PendingRestore.Blocks blocks) {
+        try {
+            for (long height = chain.head().height();
+                    height < blocks.last();
+                    height = chain.head().height()) {
+                LOG.info("catching up: block " + height + " of " + blocks.last());
+                if (!chain.awaitBlockAfter(blocks.last() - 1, BLOCK_WAIT_MILLIS_MAX)
+                        && chain.head().height() == height) {
+                    throw new StartRefused("The restore needs block " + blocks.last() + ", and this node has only "
+                            + height + ": start it when it can reach the other nodes");
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while the chain was fetched", e);
+        }
+    }
+
+    void project(OrganisationId organisation) {
+        projector.follow(organisation);
+    }
+
+    /** Call it when all are projected. Returns the ids of products whose data may be lost, and the refs of batches whose codes are. */
+    Set<String> recover(PendingRestore.Blocks blocks) {
+        Recovery recovery = new Recovery();
+        long next = blocks.after() + 1;
+        while (next <= blocks.last()) {
+            LOG.info("finishing the restore: block " + next + " of " + blocks.last());
+            for (CertifiedBlock block : chain.blocks(next, (int) Math.min(BLOCKS_AT_ONCE, blocks.last() - next + 1))) {
+                block.batches().forEach(batch -> recovery.read(new Certified(batch, block.height(), block.time())));
+                next++;
+            }
+        }
+        return recovery.incomplete;
+    }
+
+    /** One pass over the blocks. */
+    private final class Recovery {
+        private final Set<String> incomplete = new HashSet<>();
+        private final Map<String, Optional<OrganisationId>> authors = new HashMap<>();
+        private final Map<OrganisationId, List<OpenDecision>> open = new HashMap<>();
+
+        void read(Certified certified) {
+            String party = certified.batch().author();
+            // empty for an organisation that is younger than the backup
+            Optional<OrganisationId> author = authors.computeIfAbsent(
+                    party, id -> organisations.partyById(id).map(Party::organisation));
+            author.ifPresent(organisation -> finishDecisions(organisation, certified));
+            for (Statement statement : certified.batch().statements()) {
+                if (statement instanceof Product product && incomplete.add(product.product())) {
+                    author.ifPresent(brand -> products.recover(brand, party, product.product()));
+                } else if (statement instanceof Issue issue
+                        && !(author.isPresent() && issuing.recover(author.get(), certified, issue))) {
+                    incomplete.add(issue.batch());
+                }
+            }
+        }
+
+        private void finishDecisions(OrganisationId organisation, Certified certified) {
+            List<OpenDecision> before = open.computeIfAbsent(
+                    organisation, first -> databases.read(first, session -> new CertifiedDecisions(session).open()));
+            if (!before.isEmpty()) {
+                open.put(
+                        organisation,
+                        databases.of(
+                                organisation, session -> new CertifiedDecisions(session).finish(before, certified)));
+            }
+        }
+    }
+}
