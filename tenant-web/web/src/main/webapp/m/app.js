@@ -56,3 +56,5 @@ loadWords().then(async words => {
   if (isSecureContext) (await load('work')).keepSending();
 });
 navigator.serviceWorker?.register('/m/worker.js');
+// not every browser tells the worker when it replaces a push subscription
+if (window.Notification?.permission === 'granted') navigator.serviceWorker?.ready.then(({active}) => active.postMessage('push'));

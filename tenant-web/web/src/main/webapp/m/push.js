@@ -1,6 +1,7 @@
 /* This browser's push subscription, written as the server takes it: endpoint, p256dh and auth. */
 import { isInApp } from './browser.js';
 import { ask } from './server.js';
+import { change } from './store.js';
 import { pause, Refusal } from './ui.js';
 
 const SUBSCRIBED_MILLIS_MAX = 20000;
@@ -31,5 +32,7 @@ export async function beginPush() {
   // where the push service is blocked, the browser fails or never answers
   const subscription = await Promise.race([subscribe(key).catch(() => undefined), pause(SUBSCRIBED_MILLIS_MAX)]);
   if (!subscription) throw new Refusal('PUSH_ADDRESS');
+  // an earlier one stays until the worker has moved its items
+  await change('push', written(subscription), earlier => earlier);
   return written(subscription);
 }

@@ -1,4 +1,6 @@
 /* Keeps the app's files for times without a network. Answers about items never pass through here: an old one must not look new. */
+importScripts('/m/push-renewal.js');
+
 const CACHE = 'jitrace-app', NETWORK_MILLIS_MAX = 4000;
 const FILES = ['', 'app.css', 'icon.svg', 'words?lang=en', 'words?lang=zh-CN',
   ...['app', 'ui', 'store', 'server', 'keys', 'keeper', 'shelf', 'owned', 'scanner', 'place', 'outbox', 'pack-fields', 'recalls'].map(name => name + '.js'),
@@ -21,7 +23,7 @@ async function newest(address) {
   return kept ? Promise.race([fetched.catch(() => kept), new Promise(late => setTimeout(late, NETWORK_MILLIS_MAX, kept))]) : fetched;
 }
 
-addEventListener('message', event => event.waitUntil(Promise.allSettled(READER.map(newest))));
+addEventListener('message', event => event.data === 'reader' && event.waitUntil(Promise.allSettled(READER.map(newest))));
 
 // A message that the server sent twice has the same tag, so it is shown once.
 addEventListener('push', event => {

@@ -51,7 +51,7 @@ async function renew(screen) {
 async function forget(screen, data) {
   if (data.has('shelf')) await removeShelf((await keeper()).shelf);
   await endPush();
-  for (const name of ['keeper', 'items', 'checked', 'city', 'unshelved']) await write(name, undefined);
+  for (const name of ['keeper', 'items', 'checked', 'city', 'unshelved', 'push']) await write(name, undefined);
   screen.again();
 }
 

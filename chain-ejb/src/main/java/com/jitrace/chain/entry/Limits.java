@@ -2,6 +2,9 @@ package com.jitrace.chain.entry;
 
 /** Limits that are part of the chain's rules: they must be equal on every node, or nodes would disagree about the validity of a block. */
 public final class Limits {
+    /** The newest version of the rules that this program knows (docs/spec/entries.md). */
+    public static final int RULES_VERSION = 5;
+
     public static final int LEAF_BYTES_MAX = 32_768;
     public static final int BATCH_ENTRIES_MAX = 1_000;
     public static final int BATCH_BYTES_MAX = 1 << 20;

@@ -4,6 +4,7 @@ import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.signing.SignedBatch;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Access to the chain for programs. Batches that one author submits in order are executed in order. Thread-safe. */
@@ -30,6 +31,11 @@ public interface ChainGateway {
 
     /** The network as this node sees it, for monitoring. Sends no request to other nodes. */
     NetworkState network();
+
+    /** The version of the rules that each other node knows, by its name; 0 if it has not said. Empty for a node without peers. */
+    default Map<String, Integer> rulesOfPeers() {
+        return Map.of();
+    }
 
     /**
      * Certified blocks from this height on, ascending. Returns at most {@code blocksMax}, fewer if they are large, none at the end of the chain.

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** A node: accepts batches, makes and certifies blocks, answers queries. {@link #close} stops its threads and closes its parts. */
 public final class Node implements ChainGateway, AutoCloseable {
@@ -283,6 +284,11 @@ public final class Node implements ChainGateway, AutoCloseable {
         return chain.haltReason()
                 .<Standstill>map(why -> new Standstill.Halted(chain.alone()))
                 .or(this::stalled);
+    }
+
+    @Override
+    public Map<String, Integer> rulesOfPeers() {
+        return parts.peers().names().stream().collect(Collectors.toMap(name -> name, parts.peers()::rulesOf));
     }
 
     @Override

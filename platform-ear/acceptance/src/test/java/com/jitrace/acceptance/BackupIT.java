@@ -75,6 +75,7 @@ class BackupIT {
         String[] recalled;
         EndedRights rights;
         String lostSale;
+        LaterTrade later;
         int monitors = PortHolder.choose("127.0.0.1", 0);
         try (DemoSite site = DemoSite.start(
                 lost,
@@ -92,6 +93,7 @@ class BackupIT {
                     "/api/v1/recalls",
                     "{\"batch\":\"" + batch(recalled)
                             + "\",\"reason\":\"glass splinters\",\"remedy\":\"bring it back\"}");
+            later = new LaterTrade(site);
             rights.end(site);
             lostSale = sell(brand, codes.getLast());
             awaitNextAccessFile(site, folder);
@@ -100,6 +102,7 @@ class BackupIT {
         Path home = restore(file, lost);
         Secrets.replaceKey(home.resolve("keys/kek"));
         try (DemoSite site = DemoSite.start(home, Map.of())) {
+            later.stands(site);
             assertThat(home.resolve("keys/kek.previous")).doesNotExist();
             assertThat(EndedRights.status(site, site.apiKey("brand-admin")))
                     .as("suspended")
@@ -120,12 +123,12 @@ class BackupIT {
                     assertThat(brand.outcome(submission).getString("state")).isEqualTo("FINAL");
                 }
             }
-            assertThat(Long.parseLong(sell(brand, codes.getLast()))).isGreaterThan(Long.parseLong(lostSale));
+            assertThat(Long.parseLong(sell(brand, later.unsoldLabel()))).isGreaterThan(Long.parseLong(lostSale));
             assertThat(isKnown(brand, lostSale)).isFalse();
-            proofsHoldWithTheNewKeys(site.started(), brand, codes.getLast());
+            proofsHoldWithTheNewKeys(site.started(), brand, later.unsoldLabel());
         }
         assertThat(verify(home)).isZero();
-        assertThat(verify(home, lost)).isNotEqualTo(FORK);
+        assertThat(verify(home, lost)).isZero();
         assertThat(verify(lost, home)).isNotEqualTo(FORK);
     }
 
@@ -138,7 +141,10 @@ class BackupIT {
                 .as(said.toString())
                 .isZero();
         assertThat(said.toString())
-                .contains("in epoch 1, with new keys", "recalls (1) and revocations (1)", "revoked keys are as of");
+                .contains(
+                        "in epoch 1, with new keys",
+                        "keeps what the newer chain has certified",
+                        "revoked keys are as of");
         assertThat(BackupCommands.restore(settings(home), List.of(file.toString()), this::say))
                 .isEqualTo(1);
         assertThat(said.getLast()).contains("has data already: chain, db");
@@ -178,7 +184,7 @@ class BackupIT {
     }
 
     /** Returns the submission. */
-    private static String sell(Client brand, String[] code) {
+    static String sell(Client brand, String[] code) {
         JsonObject answer = brand.post("/api/v1/sales", sale(code));
         brand.awaitFinal(answer);
         return answer.getJsonArray("submissions").getFirst().toString();
@@ -244,7 +250,7 @@ class BackupIT {
         Files.move(elsewhere, key);
     }
 
-    private static List<String[]> released(Client brand, int count) {
+    static List<String[]> released(Client brand, int count) {
         JsonArray products = brand.get("/api/v1/products").asJsonArray();
         String ref = brand.postFinalOrder(products.getJsonObject(0).getString("id"), count)
                 .getString("batch");

@@ -14,7 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Starts the product inside the test's process, on a free port and with a folder of its own. */
 public final class Running {
-    /** For servers that run for minutes: they need half the processor time to start, and are slower later. A busy machine must not make them give up on the database. */
+    /**
+     * For servers that run for minutes: they need half the processor time to start, and are slower later. A busy machine must not make them give up
+     * on the database.
+     */
     public static final String SHORT_LIVED =
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m -Djitrace.public.wait.millis=60000";
 

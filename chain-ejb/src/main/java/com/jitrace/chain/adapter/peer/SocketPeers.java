@@ -1,5 +1,6 @@
 package com.jitrace.chain.adapter.peer;
 
+import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.node.peer.Peers;
 import com.jitrace.chain.tls.MutualTls;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import javax.net.ssl.SSLSocket;
 
@@ -78,6 +80,7 @@ public final class SocketPeers implements Peers {
     private final Map<String, Lane> lanes = new ConcurrentSkipListMap<>();
     private Map<String, InetSocketAddress> others = Map.of();
     private final Map<Socket, String> incoming = new HashMap<>();
+    private final Map<String, Integer> rules = new ConcurrentHashMap<>();
     private Optional<Thread> acceptor = Optional.empty();
     private boolean closed;
 
@@ -170,6 +173,7 @@ public final class SocketPeers implements Peers {
             out.writeUTF(HELLO);
             out.writeUTF(settings.chainId());
             out.writeUTF(settings.self());
+            out.write(Wire.framed(new PeerMessage.KnownRules(Limits.RULES_VERSION)));
             out.flush();
             return shown;
         } catch (IOException e) {
@@ -241,6 +245,7 @@ public final class SocketPeers implements Peers {
                 throw new IOException("not a peer any more: " + name);
             }
             socket.setSoTimeout(0);
+            rules.remove(name);
             while (true) {
                 int length = in.readInt();
                 if (length < 1 || length > Wire.MESSAGE_BYTES_MAX) {
@@ -260,7 +265,11 @@ public final class SocketPeers implements Peers {
     }
 
     /** If a message makes this node fail, the connection must survive, or the peer would not be heard any more. */
-    private static void hand(Listener listener, String name, PeerMessage message) {
+    private void hand(Listener listener, String name, PeerMessage message) {
+        if (message instanceof PeerMessage.KnownRules known) {
+            rules.put(name, known.version());
+            return;
+        }
         try {
             listener.heard(name, message);
         } catch (RuntimeException e) {
@@ -281,6 +290,11 @@ public final class SocketPeers implements Peers {
     @Override
     public List<String> names() {
         return List.copyOf(lanes.keySet());
+    }
+
+    @Override
+    public int rulesOf(String name) {
+        return rules.getOrDefault(name, 0);
     }
 
     @Override

@@ -38,6 +38,7 @@ final class Wire {
     private static final int ANSWERS = 5;
     private static final String RECEIVED = "received";
     private static final String COMPLAINT = "complaint";
+    private static final String RULES = "rules";
 
     private Wire() {}
 
@@ -59,6 +60,7 @@ final class Wire {
                         wrapped(
                                 COMPLAINT,
                                 complaint.leader() + " " + complaint.fault().name());
+                    case PeerMessage.KnownRules rules -> wrapped(RULES, Integer.toString(rules.version()));
                     default -> message;
                 });
     }
@@ -72,6 +74,8 @@ final class Wire {
         if (refusals.containsKey(RECEIVED)) {
             String[] fields = fields(refusals.get(RECEIVED), 3);
             return new PeerMessage.Received(Long.parseLong(fields[0]), Long.parseLong(fields[1]), fields[2]);
+        } else if (refusals.containsKey(RULES)) {
+            return new PeerMessage.KnownRules(Integer.parseInt(fields(refusals.get(RULES), 1)[0]));
         } else if (refusals.containsKey(COMPLAINT)) {
             String[] fields = fields(refusals.get(COMPLAINT), 2);
             return new PeerMessage.Complaint(fields[0], LeaderFault.valueOf(fields[1]));

@@ -15,6 +15,11 @@ public interface Peers extends AutoCloseable {
     /** The names of the reachable nodes: for validators the name in the validator set. */
     List<String> names();
 
+    /** The version of the rules that this node named when it last connected; 0 if it named none. */
+    default int rulesOf(String name) {
+        return 0;
+    }
+
     /** Sends a message without waiting for its delivery. */
     void send(String to, PeerMessage message);
 

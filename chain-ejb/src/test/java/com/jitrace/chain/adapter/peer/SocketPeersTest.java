@@ -3,6 +3,7 @@ package com.jitrace.chain.adapter.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.node.peer.PeerMessage;
 import com.jitrace.chain.wiring.OwnPorts;
 import java.io.DataOutputStream;
@@ -50,6 +51,7 @@ class SocketPeersTest {
         InetSocketAddress one = free();
         InetSocketAddress two = free();
         try (SocketPeers first = peers("v1", one, "v2", two)) {
+            assertThat(first.rulesOf("v2")).isZero();
             first.send("v2", new PeerMessage.Ask(1));
             try (SocketPeers second = peers("v2", two, "v1", one)) {
                 second.send("v1", new PeerMessage.Ask(7));
@@ -61,6 +63,7 @@ class SocketPeersTest {
                     TimeUnit.MILLISECONDS.sleep(20);
                 }
             }
+            assertThat(first.rulesOf("v2")).isEqualTo(Limits.RULES_VERSION);
             heard.clear();
             try (SocketPeers again = peers("v2", two, "v1", one)) {
                 assertThat(again.names()).containsExactly("v1");

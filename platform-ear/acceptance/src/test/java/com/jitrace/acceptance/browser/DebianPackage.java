@@ -48,6 +48,16 @@ final class DebianPackage {
                 : found;
     }
 
+    /** Installs the package if this file of it is missing. */
+    static void file(Path file, String packageName) {
+        if (Files.notExists(file) && root()) {
+            installed(List.of(), List.of(packageName));
+        }
+        if (Files.notExists(file)) {
+            throw new IllegalStateException("No " + file + " for this test: apt-get install " + packageName);
+        }
+    }
+
     /** Takes a file lock, so that two builds on one machine do not install at the same time. */
     private static Optional<Path> installed(List<String> names, List<String> packages) {
         Path lock = Path.of(System.getProperty("java.io.tmpdir"), "jitrace-packages.lock");

@@ -17,18 +17,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Debian's nginx on loopback, with one server block. */
-record Nginx(Process process, int port) implements AutoCloseable {
+public record Nginx(Process process, int port) implements AutoCloseable {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+    private static final Path STREAM_MODULE = Path.of("/usr/lib/nginx/modules/ngx_stream_module.so");
     private static final Pattern SAMPLE = Pattern.compile("```nginx\n(.*?)```", Pattern.DOTALL);
 
-    static Nginx start(Path folder, int port, String server) throws IOException {
-        Path configuration = Files.writeString(
-                folder.resolve("nginx.conf"), """
-            daemon off;
+    public static Nginx start(Path folder, int port, String server) throws IOException {
+        return start(folder, port, "", "", server);
+    }
+
+    /** With a block that passes TCP on. */
+    public static Nginx withStream(Path folder, int port, String stream) throws IOException {
+        DebianPackage.file(STREAM_MODULE, "libnginx-mod-stream");
+        return start(folder, port, "load_module " + STREAM_MODULE + ";", stream, "");
+    }
+
+    private static Nginx start(Path folder, int port, String modules, String stream, String server) throws IOException {
+        Path configuration = Files.writeString(folder.resolve("nginx.conf"), """
+            %4$s daemon off;
             user %3$s;
             pid %1$s/nginx.pid;
             worker_processes 1;
-            events { worker_connections 256; }
+            events { worker_connections 1024; } %5$s
             http {
               access_log off;
               client_body_temp_path %1$s/body;
@@ -38,7 +48,8 @@ record Nginx(Process process, int port) implements AutoCloseable {
               scgi_temp_path %1$s/scgi;
               %2$s
             }
-            """.formatted(folder, server, System.getProperty("user.name")));
+            """.formatted(
+                        folder, server, System.getProperty("user.name"), modules, stream));
         Path program = DebianPackage.program("nginx", "nginx-light");
         Process process = new ProcessBuilder(
                         program.toString(),

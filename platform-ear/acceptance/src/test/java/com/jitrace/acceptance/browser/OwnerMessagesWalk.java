@@ -15,7 +15,8 @@ record OwnerMessagesWalk(FreshBrand site, ItemsForOwners items) {
         SealedLabel sound = items.next();
         SealedLabel recalled = items.next();
         try (TestReceiver service = new TestReceiver();
-                Phone owner = new Phone(site, site.browser(), "en", PhoneQuirks.pushingTo(service.url()));
+                TestReceiver former = new TestReceiver();
+                Phone owner = new Phone(site, site.browser(), "en", PhoneQuirks.pushingTo(former.url()));
                 Desk desk = Desk.signIn(site, "brand-admin")) {
             sound.claim(owner, "passkey");
             owner.open("/m/#claim/" + recalled.code())
@@ -35,6 +36,10 @@ record OwnerMessagesWalk(FreshBrand site, ItemsForOwners items) {
                     .tap("mail.CONFIRM")
                     .sees("mail.CONFIRM.done");
 
+            String renewal = items.visitor()
+                    .call("GET", "/m/push-renewal.js", "text/plain", "")
+                    .body();
+            owner.page().evaluate(PhoneQuirks.RENEW_PUSH.replace("SCRIPT", renewal), service.url());
             recall(recalled);
 
             owner.page()

@@ -32,10 +32,19 @@ final class PhoneQuirks {
                 seen.push(title);
                 on.notificationclick({notification: {data, close() {}}, waitUntil});
               };
-              new Function('addEventListener', 'registration', 'clients', script)(
-                (name, listener) => on[name] = listener, {showNotification}, {openWindow: link => seen.push(link)});
+              new Function('addEventListener', 'registration', 'clients', 'importScripts', script)(
+                (name, listener) => on[name] = listener, {showNotification}, {openWindow: link => seen.push(link)}, () => {});
               on.push({data: {json: () => message}, waitUntil});
               return seen;
+            }""";
+
+    /** Runs the worker's script for renewals, in a browser that has moved its subscription to this endpoint. */
+    static final String RENEW_PUSH = """
+            async endpoint => {
+              const on = {}, {keys} = (await PushManager.prototype.getSubscription()).toJSON();
+              const pushManager = {getSubscription: async () => null, subscribe: async () => ({toJSON: () => ({endpoint, keys})})};
+              ((addEventListener, registration) => {SCRIPT})((name, listener) => on[name] = listener, {pushManager});
+              await on.pushsubscriptionchange({waitUntil: work => work});
             }""";
 
     private PhoneQuirks() {}

@@ -23,9 +23,9 @@ public final class RestoreWalk {
             Page page = desk.follow("missing or suspended after the restore").page();
             assertThat(page.getByTestId("restored")).containsText("may be missing");
             assertThat(page.getByTestId("suspended")).containsText("API key");
-            assertThat(lostRow(page, recalledBatch)).containsText("Recorded again");
-            assertThat(lostRow(page, "Sold")).containsText("May be missing");
-            assertThat(page.getByTestId("checklist")).containsText("Recalls");
+            assertThat(lostRow(page, recalledBatch)).containsText("Kept");
+            assertThat(lostRow(page, "Sold")).containsText("Kept");
+            assertThat(page.getByTestId("checklist")).containsText("Do not print the same codes again");
             Screenshots.ofPage(page, "restore");
             assertThat(Desk.violations(page)).isEmpty();
 

@@ -4,6 +4,7 @@ import com.jitrace.launcher.Platform;
 import com.jitrace.launcher.database.EmbeddedDatabase;
 import com.jitrace.launcher.database.FurtherServer;
 import com.jitrace.launcher.database.ServerCheck;
+import com.jitrace.launcher.database.TableCount;
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.home.RunningLauncher;
 import com.jitrace.launcher.home.ScratchFolder;
@@ -62,6 +63,7 @@ final class Doctor {
                         .indexOf(false)
                 < 0;
         report(say, "NOTE", "diversion", settings.web().places()::requireSource);
+        countTables(say);
         report(say, "NOTE", "packs", this::packs);
         report(
                 say,
@@ -195,6 +197,19 @@ final class Doctor {
             well &= check(say, "database " + server.number(), () -> furtherServer(server));
         }
         return well;
+    }
+
+    private void countTables(Consumer<String> say) {
+        if (settings.database() instanceof External first) {
+            report(say, "NOTE", "tables", () -> TableCount.on(first).check());
+        }
+        for (External server : settings.furtherServers()) {
+            report(
+                    say,
+                    "NOTE",
+                    "tables " + server.number(),
+                    () -> TableCount.on(server).check());
+        }
     }
 
     private String furtherServer(External server) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Prepares the change to a newer archive: makes a backup, because an older version cannot read migrated data, lets the new version check this machine,
+ * Prepares the change to a newer archive, also while JiTrace runs: makes a backup, lets the new version check this machine,
  * and says what is left to do. It replaces nothing itself: the program belongs to root, and this runs as the user who owns the data.
  */
 final class Upgrade {
@@ -34,11 +34,7 @@ final class Upgrade {
         }
         Path next = Path.of(arguments.get(0)).toAbsolutePath().normalize();
         Version version = newer(installation, next);
-        Path home = installation.settings().home();
-        if (RunningLauncher.of(home).isPresent()) {
-            throw new CannotStart(
-                    "JiTrace runs in " + home + ": stop it first (systemctl stop jitrace, or" + " bin/jitrace stop)");
-        }
+
         if (backup.make(installation.settings(), arguments.subList(1, arguments.size()), say) != CommandLine.DONE) {
             throw new CannotStart("there is no backup, so nothing was changed");
         }
@@ -89,7 +85,10 @@ final class Upgrade {
 
     private static void sayWhatIsLeft(Installation installation, Path next, Consumer<String> say) {
         Path root = installation.root();
-        say.accept("Left to do:");
+        say.accept("Left to do, on one web node at a time:");
+        if (RunningLauncher.of(installation.settings().home()).isPresent()) {
+            say.accept("  systemctl stop jitrace     (or bin/jitrace stop)");
+        }
         installation
                 .file()
                 .filter(file -> file.startsWith(root))

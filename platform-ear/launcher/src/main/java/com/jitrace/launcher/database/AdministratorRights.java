@@ -44,6 +44,11 @@ final class AdministratorRights {
                 ON_DATABASES + "`jt%`.* TO " + who + " WITH GRANT OPTION;");
     }
 
+    /** With {@code partial_revokes}, MySQL takes the % in a database's name as a plain character. */
+    static List<String> grantsWithoutWildcards(String who) {
+        return List.of(grants(false, who).get(0), ON_DATABASES + "*.* TO " + who + " WITH GRANT OPTION;");
+    }
+
     /** One line with the refused statement and what to run; empty if the administrator can do everything. */
     Optional<String> lacking() throws SQLException {
         // like an organisation's database by its name, so it needs the same rights
@@ -115,6 +120,11 @@ final class AdministratorRights {
     }
 
     private String advice(String refused) throws SQLException {
+        if (Queries.list(administrator, "SHOW VARIABLES LIKE 'partial_revokes'", row -> row.getString(2))
+                .contains("ON")) {
+            return "The server has partial_revokes on, so give it the rights for all databases: "
+                    + String.join(" ", grantsWithoutWildcards(who()));
+        }
         // on MariaDB a role belongs to the login that created it; a missing right would have shown at CREATE ROLE
         return version.mariaDb() && refused.startsWith(GRANT_ROLE)
                 ? "Another login created this role. Use that one, or run this for each role whose name begins with jt or"

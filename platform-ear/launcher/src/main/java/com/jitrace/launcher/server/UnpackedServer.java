@@ -100,9 +100,10 @@ record UnpackedServer(Path root) {
     List<String> command(List<String> options, List<Path> classPath) throws IOException {
         Path bootJar = root.resolve(BOOT_JAR);
         List<String> command = new ArrayList<>(List.of(java().toString()));
-        command.addAll(options);
         command.addAll(opened(bootJar));
         command.addAll(properties());
+        // after the properties, so that the operator's options win
+        command.addAll(options);
         command.addAll(List.of(
                 "-Dfish.payara.micro.BootJar=" + bootJar.toUri(),
                 "-Dfish.payara.micro.UnpackDir=" + root,
@@ -129,6 +130,11 @@ record UnpackedServer(Path root) {
         try (var in = Files.newBufferedReader(root.resolve("config/payara-boot.properties"))) {
             boot.load(in);
         }
+        // Payara would switch IPv6 off, and trust a list of authorities of its own that ends in 2015
+        boot.setProperty("java.net.preferIPv4Stack", "false");
+        boot.setProperty(
+                "javax.net.ssl.trustStore",
+                Path.of(System.getProperty("java.home"), "lib/security/cacerts").toString());
         return boot.stringPropertyNames().stream()
                 .sorted()
                 .map(name -> "-D" + name + "=" + boot.getProperty(name))

@@ -64,12 +64,13 @@ class UpgradeTest {
     }
 
     @Test
-    void aRunningInstallationIsNotUpgraded() throws IOException {
+    void aRunningInstallationIsStoppedOnlyAfterItsBackup() throws IOException {
         String next = archive("2.0.0", 0).toString();
         try (DataFolder running = DataFolder.open(installation.settings().home(), line -> {})) {
-            assertThatThrownBy(() -> upgrade(next)).hasMessageContaining("JiTrace runs in " + running.root());
+            assertThat(upgrade(next)).isZero();
         }
-        assertThat(backups).isEmpty();
+        assertThat(backups).hasSize(1);
+        assertThat(said.get(1)).contains("systemctl stop jitrace");
     }
 
     private int upgrade(String... arguments) {

@@ -1,6 +1,7 @@
 package com.jitrace.launcher.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
@@ -101,8 +102,21 @@ class ServerCheckIT {
                 Files.readString(Path.of(System.getProperty("jitrace.root", "../.."), "docs/operate/install.md"));
         for (boolean mariaDb : List.of(true, false)) {
             assertThat(manual.replaceAll("\\s+", " "))
-                    .contains(AdministratorRights.grants(mariaDb, "'jitrace_admin'@'%'"));
+                    .contains(AdministratorRights.grants(mariaDb, "'jitrace_admin'@'%'"))
+                    .contains(AdministratorRights.grantsWithoutWildcards("'jitrace_admin'@'%'"));
         }
+    }
+
+    @Test
+    void theTablesOfOrganisationsAreCountedAndTooManyAreNoted() {
+        String name = "jt" + "a".repeat(24);
+        run("CREATE DATABASE " + name);
+        run("CREATE TABLE " + name + ".one (id INT)");
+
+        assertThat(TableCount.on(new External(
+                        External.FIRST, database.url(), database.administrator(), database.pool(), Optional.empty())))
+                .isEqualTo(new TableCount(1, 1));
+        assertThatThrownBy(new TableCount(40_001, 270)::check).hasMessageContaining("add a database server");
     }
 
     private static List<String> lacks(Login administrator, Login pool) {

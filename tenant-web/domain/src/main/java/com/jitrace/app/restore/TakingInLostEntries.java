@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Lists a newer chain's entries for an organisation, and records lost recalls and revocations again: they only take away, and their loss does harm. */
+/** Lists a newer chain's entries for an organisation, and records lost recalls and revocations again, because their loss does harm. */
 @ApplicationScoped
 class TakingInLostEntries {
     private final Outbox outbox;

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import com.jitrace.app.organisation.upkeep.DueOrganisations;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
@@ -73,7 +74,7 @@ public final class TestApplication {
                 .addServices(Units.on(database))
                 .initialize();
         the(Provisioning.class).provisionControl();
-        the(Organisations.class).beginMigrations();
+        the(UpgradingDatabases.class).begin();
     }
 
     /** The only instance in this process. */

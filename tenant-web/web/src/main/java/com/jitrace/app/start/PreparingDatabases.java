@@ -1,7 +1,7 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.app.sync.projection.ChainOfDatabases;
@@ -18,7 +18,7 @@ class PreparingDatabases {
 
     private final Provisioning provisioning;
     private final ChainOfDatabases chainOfDatabases;
-    private final Organisations organisations;
+    private final UpgradingDatabases upgrading;
     private final CatchingUp catching;
     private final Instance<ChainRules> rules;
 
@@ -26,17 +26,18 @@ class PreparingDatabases {
     PreparingDatabases(
             Provisioning provisioning,
             ChainOfDatabases chainOfDatabases,
-            Organisations organisations,
+            UpgradingDatabases upgrading,
             CatchingUp catching,
             Instance<ChainRules> rules) {
         this.rules = rules;
         this.provisioning = provisioning;
         this.chainOfDatabases = chainOfDatabases;
-        this.organisations = organisations;
+        this.upgrading = upgrading;
         this.catching = catching;
     }
 
-    void prepare() {
+    /** @param othersMayServe a lone node opens its port before it migrates, because nobody else answers meanwhile */
+    void prepare(boolean othersMayServe) {
         provisioning.provisionControl();
         // made here, because its default is in the control database and a use case could ask for it inside a
         // transaction
@@ -45,7 +46,9 @@ class PreparingDatabases {
                 "the chain uses version {0} of the rules",
                 rules.get().version());
         chainOfDatabases.check();
-        organisations.beginMigrations();
+        if (upgrading.begin() && othersMayServe) {
+            upgrading.migrateBrands();
+        }
         catchUp();
     }
 

@@ -44,7 +44,7 @@ class PreparingNode {
         // on Payara Micro and in another one in the EAR, and a name that does not fit ends the deployment.
         LOG.log(Level.INFO, "the chain is at height {0}", chain.head().height());
         settings.monitoring().ifPresent(this::openMonitoring);
-        databases.prepare();
+        databases.prepare(!chain.rulesOfPeers().isEmpty());
         commands.finish();
     }
 

@@ -18,7 +18,6 @@ import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
@@ -220,13 +219,11 @@ public class Provided {
 
     @Produces
     @Singleton
-    ChainRules chainRules(Databases databases) {
+    ChainRules chainRules(Databases databases, ChainGateway chain) {
         return settings.rules()
                 .orElseGet(() -> settings.demo()
                         ? ChainRules.NEWEST
-                        : new ChainRules((int) databases
-                                .control(Sql.of("SELECT version FROM first_rules")::number)
-                                .longValue()));
+                        : databases.control(control -> ChainRules.stored(control, chain.rulesOfPeers())));
     }
 
     @Produces

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param mailServer empty = none
  * @param identityProviders the origins that may be called for single sign-on, as listed
  * @param outboundHosts the servers in private networks that connections may call, as listed
- * @param publicWait how long a public request waits for the database
+ * @param publicWait how long a public request waits for the database; only a system property sets it
  */
 record Settings(
         Path home,
@@ -83,8 +83,8 @@ record Settings(
                 source.find("JITRACE_IDENTITY_PROVIDERS").orElse(""),
                 source.find("JITRACE_OUTBOUND_HOSTS").orElse(""),
                 source.find("JITRACE_CHAIN_RULES").map(ChainRules::read),
-                Duration.ofMillis(
-                        Long.parseLong(source.find("JITRACE_PUBLIC_WAIT_MILLIS").orElse(PUBLIC_WAIT_MILLIS))));
+                Duration.ofMillis(Long.parseLong(Optional.ofNullable(property.apply("jitrace.public.wait.millis"))
+                        .orElse(PUBLIC_WAIT_MILLIS))));
     }
 
     private static Optional<MailTokens> mailTokens(Source source) {

@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Gives consumers and owners their verdicts, also while the database fails and after a restore. */
 @ApplicationScoped
@@ -46,7 +47,10 @@ public class AnsweringScans {
     /** Like {@link Verifying#look}. An owner's act needs the whole record, so the chain does not stand in for the database. */
     public ProvableVerdict look(String code) {
         ProvableVerdict answer = verifying.look(code);
-        return new ProvableVerdict(withRestoreNote(answer.verdict()), answer.ground(), answer.checked());
+        return new ProvableVerdict(
+                withRestoreNote(answer.verdict(), gap -> gap.isRecent(answer.verdict())),
+                answer.ground(),
+                answer.checked());
     }
 
     /** Like {@link Verifying#redeemTap}. */
@@ -60,11 +64,14 @@ public class AnsweringScans {
     }
 
     private Verdict completed(Optional<String> gtin, Verdict verdict) {
-        return verdict.state() == State.UNAVAILABLE ? fromChain.of(gtin, verdict) : withRestoreNote(verdict);
+        return verdict.state() == State.UNAVAILABLE
+                ? fromChain.of(gtin, verdict)
+                : withRestoreNote(verdict, gap -> true);
     }
 
-    private Verdict withRestoreNote(Verdict verdict) {
+    private Verdict withRestoreNote(Verdict verdict, Predicate<RestoreGap> told) {
         return gaps.stream()
+                .filter(told)
                 .flatMap(gap -> gap.noteOn(verdict).stream())
                 .findFirst()
                 .map(note -> verdict.with(verdict.state(), note))

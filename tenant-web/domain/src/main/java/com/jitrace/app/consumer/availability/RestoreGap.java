@@ -19,8 +19,8 @@ import org.hibernate.Session;
  * @param incomplete the ids of products that were described in that time, and the refs of batches whose codes are lost
  */
 public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, Set<String> incomplete) {
-    /** For notes on items that may not be concerned. */
-    private static final Duration GENERAL_NOTE_FOR = Duration.ofDays(30);
+    /** For notes on items that may not be concerned, and for owners, whose proofs are not green while they have a note. */
+    private static final Duration RECENT = Duration.ofDays(30);
 
     public void store(Session control) {
         Sql.of(
@@ -41,9 +41,13 @@ public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, S
                                 Set.of(row.getString(4).split(" "))));
     }
 
+    boolean isRecent(Verdict verdict) {
+        return verdict.record().checkedAt() - restoredAt < RECENT.toMillis();
+    }
+
     /** What this verdict may lack. */
     Optional<Verdict.Reason> noteOn(Verdict verdict) {
-        boolean recent = verdict.record().checkedAt() - restoredAt < GENERAL_NOTE_FOR.toMillis();
+        boolean recent = isRecent(verdict);
         if (verdict.item().isEmpty()) {
             boolean lost = (recent && losesEntries)
                     || Code.read(verdict.code())

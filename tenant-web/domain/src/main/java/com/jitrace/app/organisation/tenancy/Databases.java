@@ -114,14 +114,18 @@ public class Databases {
 
     /** Changes the control database in a way that is no part of the thread's request, and so needs no marker of a {@link LateCommit}. */
     public <T> T bookkeeping(Function<Session, T> work) {
+        return withoutLateCommit(() -> control(work));
+    }
+
+    <T> T withoutLateCommit(Supplier<T> work) {
         LateCommit late = lateCommits.get();
         if (late == null) {
-            return control(work);
+            return work.get();
         }
         late.commitEarly();
         lateCommits.remove();
         try {
-            return control(work);
+            return work.get();
         } finally {
             lateCommits.set(late);
         }

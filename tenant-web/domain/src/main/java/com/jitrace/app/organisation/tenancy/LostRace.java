@@ -13,9 +13,10 @@ public final class LostRace {
     private static final int RECORD_CHANGED = 1020;
     private static final int LOCK_WAIT_TIMEOUT = 1205;
     private static final int DEADLOCK = 1213;
+    private static final int TABLE_REPLACED = 1412;
 
     /** MySQL manual, "Server Error Message Reference"; 1020 comes from MariaDB with {@code innodb_snapshot_isolation}. */
-    private static final Set<Integer> CODES = Set.of(RECORD_CHANGED, LOCK_WAIT_TIMEOUT, DEADLOCK);
+    private static final Set<Integer> CODES = Set.of(RECORD_CHANGED, LOCK_WAIT_TIMEOUT, DEADLOCK, TABLE_REPLACED);
 
     private static final String SERIALISATION_FAILURE = "40001";
     private static final int CAUSES_MAX = 20;

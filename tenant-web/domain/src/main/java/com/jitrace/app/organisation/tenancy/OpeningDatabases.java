@@ -102,10 +102,10 @@ class OpeningDatabases {
 
     private boolean isUpToDate(OrganisationId organisation, Placement placement) {
         try {
-            return databases
+            SchemaVersions stored = databases
                     .unopened(organisation, placement, session -> VERSIONS.list(session, SchemaVersions::read))
-                    .getFirst()
-                    .equals(provisioning.newest());
+                    .getFirst();
+            return !provisioning.newest().isNewerThan(stored);
         } catch (JDBCConnectionException e) {
             throw e;
         } catch (JDBCException e) {

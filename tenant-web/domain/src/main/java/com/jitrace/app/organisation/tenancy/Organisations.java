@@ -27,7 +27,6 @@ public class Organisations {
     private record Acting(OrganisationId organisation, OrganisationId tenant) {}
 
     private final Databases databases;
-    private final Provisioning provisioning;
     private final CreatingDatabases creating;
     private final Clock clock;
     private final RandomGenerator random;
@@ -43,14 +42,8 @@ public class Organisations {
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
     @Inject
-    Organisations(
-            Databases databases,
-            Provisioning provisioning,
-            CreatingDatabases creating,
-            Clock clock,
-            RandomGenerator random) {
+    Organisations(Databases databases, CreatingDatabases creating, Clock clock, RandomGenerator random) {
         this.databases = databases;
-        this.provisioning = provisioning;
         this.creating = creating;
         this.clock = clock;
         this.random = random;
@@ -144,32 +137,6 @@ public class Organisations {
         return all().stream()
                 .filter(known -> ConfusableNames.confusable(known.name(), name))
                 .findFirst();
-    }
-
-    /**
-     * After an upgrade, has every organisation's database migrated in the background; one that is needed earlier is migrated then. Throws {@link
-     * StartRefused} if a newer program has done that already.
-     */
-    public void beginMigrations() {
-        SchemaVersions newest = provisioning.newest();
-        databases.control(session -> {
-            SchemaVersions stored = Sql.of(
-                            "SELECT organisation_version, read_model_version FROM organisation_schema FOR UPDATE")
-                    .list(session, SchemaVersions::read)
-                    .getFirst();
-            if (stored.isNewerThan(newest)) {
-                throw new StartRefused(
-                        "The databases of the organisations were upgraded by a newer version of JiTrace: start that version again, or restore the backup from before the upgrade");
-            } else if (!stored.equals(newest)) {
-                Sql.of(
-                                "UPDATE organisation_schema SET organisation_version = ?, read_model_version = ?, empty_database = ''",
-                                newest.organisation(),
-                                newest.readModel())
-                        .execute(session);
-                OrganisationActivity.markAll(session);
-            }
-            return true;
-        });
     }
 
     private static Optional<Organisation> named(Session session, String name) {

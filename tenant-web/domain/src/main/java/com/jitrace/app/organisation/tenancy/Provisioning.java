@@ -11,19 +11,14 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
-import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationState;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and migrates databases, each with the only role that can read it. It uses the administrator's own connection, outside the pool and JTA. */
 @ApplicationScoped
 public class Provisioning {
-    private static final Set<MigrationState> FUTURE =
-            Set.of(MigrationState.FUTURE_SUCCESS, MigrationState.FUTURE_FAILED);
+
     private static final int LOCK_WAIT_SECONDS_MAX = 60;
 
     private final DatabaseServers servers;
@@ -40,6 +35,7 @@ public class Provisioning {
     public void provisionControl() {
         createWithRole(Placement.CONTROL);
         migrate(Placement.CONTROL, "control", "flyway_schema_history");
+        refuseTooNewTables();
         placements.registerServers();
     }
 
@@ -62,7 +58,7 @@ public class Provisioning {
     }
 
     /** Until the connection is closed, no move takes the tables away. Throws if one has done so, because they must not be created again. */
-    private static void lockAgainstMoves(Connection connection) throws SQLException {
+    static void lockAgainstMoves(Connection connection) throws SQLException {
         String lock = "SELECT GET_LOCK(DATABASE(), " + LOCK_WAIT_SECONDS_MAX + ")";
         if (!DatabaseScript.column(connection, lock, 1).contains("1")) {
             throw new NoConnection("another process is changing its tables");
@@ -120,22 +116,7 @@ public class Provisioning {
         return pending[pending.length - 1].getVersion().getMajor().intValueExact();
     }
 
-    /** Drops the read model's tables and creates them again, empty; the projection then fills them again. */
-    public void emptyReadModel(OrganisationId organisation) {
-        Placement placement = placements.read(organisation);
-        try (Connection connection = connect(placement);
-                Statement statement = connection.createStatement()) {
-            lockAgainstMoves(connection);
-            for (String table : DatabaseScript.column(connection, "SHOW TABLES LIKE 'rm\\_%'", 1)) {
-                statement.execute("DROP TABLE `" + table + "`");
-            }
-            migrate(placement, "readmodel", "rm_schema_history");
-        } catch (SQLException e) {
-            throw new IllegalStateException("the read model of " + placement.tenant() + " could not be emptied", e);
-        }
-    }
-
-    private void createWithRole(Placement placement) {
+    void createWithRole(Placement placement) {
         String database = placement.database();
         String poolUser = servers.login(placement.server()).poolUser();
         try (Connection connection = connect(placement.server(), "");
@@ -180,27 +161,27 @@ public class Provisioning {
                 .table(historyTable)
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
-                // by default Flyway accepts migrations that it does not know if they are newer than its own
-                .ignoreMigrationPatterns(new String[0])
+                // those of a newer version only add, unless the control database says otherwise
+                .ignoreMigrationPatterns("*:future")
                 .load();
     }
 
-    private void migrate(Placement placement, String set, String historyTable) {
-        Flyway flyway = flyway(placement, set, historyTable);
-        try {
-            flyway.migrate();
-        } catch (FlywayValidateException e) {
-            refuseNewer(placement.database(), flyway.info());
-            throw e;
-        }
+    void migrate(Placement placement, String set, String historyTable) {
+        flyway(placement, set, historyTable).migrate();
     }
 
-    private static void refuseNewer(String database, MigrationInfoService info) {
-        MigrationInfo newest = info.current();
-        if (newest != null && FUTURE.contains(newest.getState())) {
-            throw new StartRefused("The database " + database + " was upgraded by a newer version of JiTrace (to "
-                    + newest.getVersion() + ", " + newest.getDescription()
-                    + "): start that version again, or restore the backup from before the upgrade");
+    private void refuseTooNewTables() {
+        try (Connection control = connect(Placement.CONTROL)) {
+            int needed =
+                    Integer.parseInt(DatabaseScript.column(control, "SELECT oldest_program FROM organisation_schema", 1)
+                            .getFirst());
+            if (needed > newest("control")) {
+                throw new StartRefused(
+                        "The databases were upgraded by a newer version of JiTrace, which has removed what this one needs:"
+                                + " start that version again, or restore the backup from before the upgrade");
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the control database cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -217,7 +198,7 @@ public class Provisioning {
         }
     }
 
-    private Connection connect(Placement placement) throws SQLException {
+    Connection connect(Placement placement) throws SQLException {
         return connect(placement.server(), placement.database());
     }
 

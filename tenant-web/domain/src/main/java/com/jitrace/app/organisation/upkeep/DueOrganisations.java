@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,9 +27,15 @@ public class DueOrganisations implements BackgroundWork {
     private final OrganisationActivity activity;
     private final SweepingControlDatabase sweeping;
     private final WorkRunner runner;
+    private final UpgradingDatabases upgrading;
 
     @Inject
-    DueOrganisations(OrganisationActivity activity, SweepingControlDatabase sweeping, WorkRunner runner) {
+    DueOrganisations(
+            OrganisationActivity activity,
+            SweepingControlDatabase sweeping,
+            WorkRunner runner,
+            UpgradingDatabases upgrading) {
+        this.upgrading = upgrading;
         this.activity = activity;
         this.sweeping = sweeping;
         this.runner = runner;
@@ -45,6 +52,7 @@ public class DueOrganisations implements BackgroundWork {
             activity.resumeAfterStart();
             resumed = true;
         }
+        upgrading.announceIfOlder();
         wakeSome();
         sweeping.sweepIfDue();
         return NextTurn.WHEN_WOKEN;

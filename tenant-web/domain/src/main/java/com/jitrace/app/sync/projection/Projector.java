@@ -25,13 +25,16 @@ public class Projector {
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
     private final OrganisationQueue due = new OrganisationQueue(1);
     private final ReentrantLock catchingUp = new ReentrantLock();
+    private final RebuildingReadModels rebuilding;
 
     @Inject
     Projector(
             RoutingBlocks routing,
             BackgroundExecutor background,
             ReadModelFollower follower,
-            ProjectionBarrier barrier) {
+            ProjectionBarrier barrier,
+            RebuildingReadModels rebuilding) {
+        this.rebuilding = rebuilding;
         this.routing = routing;
         this.background = background;
         this.follower = follower;
@@ -120,11 +123,10 @@ public class Projector {
         }
     }
 
-    /** Deletes the organisation's read model and projects it again from the blocks that concern it; returns the digest of its rows. */
+    /** Replaces the organisation's read model by one that is projected again from the blocks that concern it; returns the digest of its rows. */
     public String rebuild(OrganisationId organisation) {
         announce();
-        barrier.stalled(organisation);
-        String digest = follower.rebuild(organisation);
+        String digest = rebuilding.rebuild(organisation);
         follow(organisation, false);
         return digest;
     }

@@ -2,9 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.routing.BlockAudience;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.sync.routing.ParsedBlocks;
@@ -31,39 +29,29 @@ class ReadModelFollower {
     }
 
     /** @param more whether further blocks may wait */
-    private record Due(BlockAudience.Parties parties, List<BlockPart> blocks, boolean more) {}
+    record Due(BlockAudience.Parties parties, List<BlockPart> blocks, boolean more) {}
 
     private final ParsedBlocks blocks;
     private final Databases databases;
     private final ReadModel model;
     private final BlockProjection projection;
-    private final Provisioning provisioning;
     private final Map<OrganisationId, Position> positions = new ConcurrentHashMap<>();
 
     @Inject
-    ReadModelFollower(
-            ParsedBlocks blocks,
-            Databases databases,
-            ReadModel model,
-            BlockProjection projection,
-            Provisioning provisioning) {
+    ReadModelFollower(ParsedBlocks blocks, Databases databases, ReadModel model, BlockProjection projection) {
         this.blocks = blocks;
         this.databases = databases;
         this.model = model;
         this.projection = projection;
-        this.provisioning = provisioning;
     }
 
-    String rebuild(OrganisationId organisation) {
-        Position position = position(organisation);
-        position.lock.lock();
-        try {
-            provisioning.emptyReadModel(organisation);
-            follow(organisation, true);
-            return databases.of(organisation, ReadModelDigest::of);
-        } finally {
-            position.lock.unlock();
-        }
+    /** Drops what was cached from the former read model, and goes on from the cursor of the new one. */
+    void replaced(OrganisationId organisation) {
+        databases.read(organisation, session -> {
+            projection.appliedElsewhere(session);
+            return true;
+        });
+        follow(organisation, true);
     }
 
     /** @param recheck whether to read the cursor even if no block seems to be due */
@@ -96,7 +84,7 @@ class ReadModelFollower {
         }
     }
 
-    private Due due(Session control, OrganisationId organisation, long after) {
+    Due due(Session control, OrganisationId organisation, long after) {
         BlockAudience audience = new BlockAudience(control);
         BlockAudience.Parties parties = audience.parties(organisation);
         List<BlockPart> parts = new ArrayList<>();

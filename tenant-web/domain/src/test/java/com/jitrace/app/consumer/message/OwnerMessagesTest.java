@@ -85,6 +85,25 @@ class OwnerMessagesTest {
     }
 
     @Test
+    void aRenewedSubscriptionTakesOverWithoutTheOwnersKey() throws Exception {
+        Device earlier = messages.phoneOf(Language.ENGLISH, owner);
+        Device renewed = messages.phoneOf(Language.ENGLISH);
+        RenewingPushAddresses renewing = APPLICATION.the(RenewingPushAddresses.class);
+        List<String> batches = List.of(channel.ref());
+        String withoutSecret = earlier.address().replaceFirst("\\S+$", "A".repeat(22));
+        assertThat(done(renewing.renew(batches, withoutSecret, renewed.address())))
+                .isZero();
+        assertThat(done(renewing.renew(batches, earlier.address(), renewed.address())))
+                .isOne();
+
+        messages.approve(messages.askToRecall(items(0, 0)));
+        messages.send();
+
+        assertThat(renewed.take()).hasSize(1);
+        assertThat(earlier.take()).isEmpty();
+    }
+
+    @Test
     void aBusyServiceIsTriedAgainAndAnEndedSubscriptionIsErased() throws Exception {
         Device gone = messages.phoneOf(Language.ENGLISH, owner);
         Device busy = messages.phoneOf(Language.ENGLISH, ownerOf(1));

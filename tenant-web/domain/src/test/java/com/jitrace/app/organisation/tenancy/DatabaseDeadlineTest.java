@@ -12,9 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Function;
 import javax.sql.DataSource;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,17 +63,23 @@ class DatabaseDeadlineTest {
     }
 
     @Test
-    void transactionsStayTransactionsAndThePoolGetsItsTimeoutBack() {
-        Databases databases = application.the(Databases.class);
-        Function<Session, Integer> timeout = session -> session.doReturningWork(Connection::getNetworkTimeout);
-        int usual = databases.control(timeout);
+    void aTransactionStaysOne() {
         try (DatabaseDeadline deadline = LONG.forReading()) {
-            assertThat(databases.control(timeout).longValue())
-                    .isEqualTo(LONG.duration().toMillis());
-            assertThat(databases.<Long>control(Sql.of("SELECT @@autocommit")::number))
+            assertThat(application.the(Databases.class).<Long>control(Sql.of("SELECT @@autocommit")::number))
                     .isZero();
         }
-        assertThat(databases.control(timeout).intValue()).isEqualTo(usual);
+    }
+
+    @Test
+    void thePoolGetsItsTimeoutBack() throws SQLException {
+        try (Connection connection = offerConnection();
+                DatabaseDeadline deadline = LONG.forReading()) {
+            int usual = connection.getNetworkTimeout();
+            assertThat(deadline.borrow(1, new ServerPool(1, pool)).getNetworkTimeout())
+                    .isNotEqualTo(usual);
+            deadline.release(connection);
+            assertThat(connection.getNetworkTimeout()).isEqualTo(usual);
+        }
     }
 
     private Connection offerConnection() throws SQLException {

@@ -6,7 +6,7 @@ import com.jitrace.app.testing.TestApplication;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An older program does not run on tables that a newer one has changed. */
+/** An older program runs on the tables of a newer one, until that removes something. */
 @Tag("mysql")
 class NewerTablesTest {
     private final TestApplication application = TestApplication.running();
@@ -18,17 +18,19 @@ class NewerTablesTest {
     }
 
     @Test
-    void tablesOfANewerVersionAreRefusedWithOneSentence() {
+    void tablesOfANewerVersionAreUsedUntilSomethingIsRemoved() {
         Provisioning provisioning = application.the(Provisioning.class);
         change("insert into flyway_schema_history (installed_rank, version, description, type, script, checksum,"
                 + " installed_by, execution_time, success) values (900, '900', 'of tomorrow', 'SQL',"
                 + " 'V900__of_tomorrow.sql', 1, 'test', 1, 1)");
         try {
+            provisioning.provisionControl();
+            change("update organisation_schema set oldest_program = oldest_program + 800");
             assertThatExceptionOfType(StartRefused.class)
                     .isThrownBy(provisioning::provisionControl)
-                    .withMessageContaining(
-                            "jitracecontrol was upgraded by a newer version of JiTrace (to 900, of tomorrow)");
+                    .withMessageContaining("upgraded by a newer version of JiTrace, which has removed");
         } finally {
+            change("update organisation_schema set oldest_program = oldest_program % 800");
             change("delete from flyway_schema_history where installed_rank = 900");
         }
         provisioning.provisionControl();

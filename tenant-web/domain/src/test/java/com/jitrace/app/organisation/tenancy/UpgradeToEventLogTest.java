@@ -44,7 +44,7 @@ class UpgradeToEventLogTest {
                 "UPDATE rm_cursor SET height = 77");
 
         APPLICATION.the(Provisioning.class).provision(Placement.initial(organisation, DatabaseServers.FIRST));
-        APPLICATION.the(Provisioning.class).emptyReadModel(organisation);
+        TestReadModels.empty(organisation);
 
         Databases databases = APPLICATION.the(Databases.class);
         assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))

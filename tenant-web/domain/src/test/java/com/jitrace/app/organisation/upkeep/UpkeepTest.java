@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -34,7 +34,7 @@ class UpkeepTest {
     @Test
     void aReadModelThatWasLeftBehindFollowsWithoutANewBlock() {
         long height = height();
-        application.the(Provisioning.class).emptyReadModel(brand.id());
+        TestReadModels.empty(brand.id());
         assertThat(height()).isZero();
 
         lookedAtAfter(OrganisationActivity.LOOK_EACH);

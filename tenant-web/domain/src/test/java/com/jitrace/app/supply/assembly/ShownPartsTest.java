@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.supply.assembly.ShownPart.BuiltIn;
 import com.jitrace.app.supply.assembly.ShownPart.Condition;
 import com.jitrace.app.supply.assembly.ShownPart.Maker;
@@ -47,7 +47,7 @@ class ShownPartsTest {
      */
     @BeforeEach
     void aGearboxIsBuilt() {
-        APPLICATION.the(Provisioning.class).emptyReadModel(BRAND);
+        TestReadModels.empty(BRAND);
         write("DELETE FROM bill_line");
         write("DELETE FROM bill_of_material");
         write("DELETE FROM part_hold");

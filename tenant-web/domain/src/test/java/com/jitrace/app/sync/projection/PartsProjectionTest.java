@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -85,7 +85,7 @@ class PartsProjectionTest {
 
     @BeforeEach
     void built() {
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         block(
                 MAKER,
                 new Product(PART, Optional.empty(), Optional.empty(), HASH),
@@ -186,7 +186,7 @@ class PartsProjectionTest {
         for (Visibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
             String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
-            APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+            TestReadModels.empty(ORGANISATION);
             assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
             project(slice);
             assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);
@@ -194,7 +194,7 @@ class PartsProjectionTest {
     }
 
     private void again(Visibility slice) {
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         project(slice);
     }
 

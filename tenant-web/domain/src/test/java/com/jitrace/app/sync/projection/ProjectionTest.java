@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Provisioning;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -81,7 +81,7 @@ class ProjectionTest {
 
     @BeforeEach
     void released() {
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         block(BRAND, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
         block(BRAND, new Issue(REF, BRAND, 100, "8".repeat(32), PRODUCT, HASH));
         block(BRAND, new Release(items(0, 49), Optional.empty(), Details.none()));
@@ -98,13 +98,13 @@ class ProjectionTest {
         assertThat(state(3).region()).isEqualTo("FR-ARA");
         assertThat(state(25).addressee()).isEqualTo(CARRIER);
         assertThat(state(80).status()).isEqualTo(ItemState.ISSUED);
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         project(OF_THE_SHOP);
         assertThat(acts(3)).containsExactly("ship", "receive", "sell");
         assertThat(state(4).custodian()).isEqualTo(SHOP);
         assertThat(acts(25)).isEmpty();
         assertThat(state(25)).isEqualTo(ItemState.UNTOLD);
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         project(OF_A_STRANGER);
         assertThat(acts(3)).isEmpty();
         assertThat(state(3)).isEqualTo(ItemState.UNTOLD);
@@ -119,7 +119,7 @@ class ProjectionTest {
         block(BRAND, new Recall(some(2, 7), Optional.of("glass"), Optional.empty()));
         project(OF_THE_BRAND);
         String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
         assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
         project(OF_THE_BRAND);
         assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);

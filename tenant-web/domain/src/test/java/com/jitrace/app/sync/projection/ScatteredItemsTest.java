@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Provisioning;
+import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -59,7 +59,7 @@ class ScatteredItemsTest {
 
     @BeforeEach
     void empty() {
-        APPLICATION.the(Provisioning.class).emptyReadModel(ORGANISATION);
+        TestReadModels.empty(ORGANISATION);
     }
 
     @Test

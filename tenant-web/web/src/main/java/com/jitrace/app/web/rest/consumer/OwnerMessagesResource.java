@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.message.AnsweringOwnerMail;
+import com.jitrace.app.consumer.message.RenewingPushAddresses;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -12,6 +13,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -29,6 +31,18 @@ public class OwnerMessagesResource {
             String token,
 
             AnsweringOwnerMail.MailChoice choice) {}
+
+    public record PushRenewal(
+            @Schema(description = "The first five symbols of the owner's codes; at most 100")
+            List<String> batches,
+
+            @Schema(description = "The former endpoint, p256dh and auth, separated by spaces")
+            String earlier,
+
+            @Schema(description = "The new ones") String renewed) {}
+
+    @Inject
+    private RenewingPushAddresses renewing;
 
     @Inject
     private PushIdentity identity;
@@ -56,5 +70,14 @@ public class OwnerMessagesResource {
     public void answer(OwnerMailChoice request) {
         OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
         OwnerCalls.granted(answering.answer(request.token(), request.choice()));
+    }
+
+    @POST
+    @Path("push-renewals")
+    @Consumes("application/json")
+    @Operation(operationId = "renewOwnerPush", summary = "Replace a push subscription")
+    public void renew(PushRenewal request) {
+        OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
+        OwnerCalls.granted(renewing.renew(request.batches(), request.earlier(), request.renewed()));
     }
 }

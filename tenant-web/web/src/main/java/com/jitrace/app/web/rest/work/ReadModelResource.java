@@ -57,7 +57,7 @@ public class ReadModelResource {
     @Operation(
             operationId = "rebuildReadModel",
             summary = "Rebuild the read model",
-            description = "Deletes it and projects it again from the first block.")
+            description = "Projects it again from the first block, beside the one in use.")
     public ReadModelAnswer rebuild() {
         OrganisationId organisation = user.required().organisation();
         projector.rebuild(organisation);

@@ -1,0 +1,73 @@
+package com.jitrace.app.consumer.message;
+
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.push.PushAddress;
+import com.jitrace.app.consumer.push.PushSender;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.BatchOwners;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/**
+ * Moves an owner's messages to the subscription with which a browser has replaced its earlier one. The owner's key is locked then, so the earlier
+ * subscription is the credential: only that browser knows its secret.
+ */
+@ApplicationScoped
+public class RenewingPushAddresses {
+    static final int BATCHES_MAX = 100;
+
+    private final Databases databases;
+    private final BatchOwners batchOwners;
+    private final PushSender push;
+
+    @Inject
+    RenewingPushAddresses(Databases databases, BatchOwners batchOwners, PushSender push) {
+        this.databases = databases;
+        this.batchOwners = batchOwners;
+        this.push = push;
+    }
+
+    /**
+     * Gives the number of items concerned; repeatable.
+     *
+     * @param batches of the owner's items, which lead to their brands
+     */
+    public OwnerAnswer<Integer> renew(List<String> batches, String earlier, String renewed) {
+        if (batches.size() > BATCHES_MAX || !batches.stream().allMatch(ref -> ref.matches("[0-9A-Z]{5}"))) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (earlier.equals(renewed)
+                || PushAddress.read(renewed).filter(push::allows).isEmpty()) {
+            return OwnerRefusal.PUSH_ADDRESS.answer();
+        }
+        return OwnerAnswer.of(batches.stream()
+                .flatMap(ref -> batchOwners.owner(ref).stream())
+                .distinct()
+                .mapToInt(brand -> databases.of(brand, session -> move(session, earlier, renewed)))
+                .sum());
+    }
+
+    private static int move(Session session, String earlier, String renewed) {
+        ContactRows rows = new ContactRows(session);
+        String recipient = Secrets.sha256(renewed);
+        List<Contact> contacts = rows.where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
+        for (Contact contact : contacts) {
+            if (rows.where(Sql.of("? AND recipient = ?", ContactRows.about(contact.item()), recipient))
+                    .isEmpty()) {
+                Sql.of(
+                                "UPDATE owner_contact SET address = ?, recipient = ? WHERE id = ?",
+                                renewed,
+                                recipient,
+                                contact.id())
+                        .execute(session);
+            } else {
+                rows.erase(List.of(contact.id()));
+            }
+        }
+        return contacts.size();
+    }
+}

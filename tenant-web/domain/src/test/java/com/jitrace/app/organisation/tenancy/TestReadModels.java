@@ -1,0 +1,24 @@
+package com.jitrace.app.organisation.tenancy;
+
+import com.jitrace.app.testing.TestApplication;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+public final class TestReadModels {
+    private TestReadModels() {}
+
+    /** Drops the read model's tables, and lets its migrations create them again. */
+    public static void empty(OrganisationId organisation) {
+        Provisioning provisioning = TestApplication.running().the(Provisioning.class);
+        Placement placement = TestApplication.running().the(Placements.class).read(organisation);
+        try (Connection connection = provisioning.connect(placement)) {
+            DatabaseScript.run(
+                    connection,
+                    "DROP TABLE "
+                            + String.join(", ", DatabaseScript.column(connection, "SHOW TABLES LIKE 'rm\\_%'", 1)));
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+        provisioning.migrate(placement, "readmodel", "rm_schema_history");
+    }
+}

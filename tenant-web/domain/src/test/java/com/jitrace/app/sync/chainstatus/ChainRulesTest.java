@@ -1,0 +1,34 @@
+package com.jitrace.app.sync.chainstatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ChainRulesTest {
+    private static final Map<String, Integer> NETWORK =
+            Map.of("silent", 0, "older", 4, "upgraded", ChainRules.NEWEST.version());
+
+    @Test
+    void onlyALoneNodeRaisesTheRulesAndTheyStayRaised() {
+        List<ChainRules> starts = TestApplication.running().the(Databases.class).control(control -> {
+            Sql.of("UPDATE first_rules SET version = 1").execute(control);
+            return List.of(
+                    ChainRules.stored(control, NETWORK),
+                    ChainRules.stored(control, Map.of()),
+                    ChainRules.stored(control, NETWORK));
+        });
+
+        assertThat(starts).containsExactly(ChainRules.FIRST, ChainRules.NEWEST, ChainRules.NEWEST);
+    }
+
+    @Test
+    void nodesThatHoldTheRulesBackAreNamed() {
+        assertThat(ChainRules.FIRST.laggingNodes(NETWORK)).contains(List.of("older", "silent"));
+        assertThat(ChainRules.NEWEST.laggingNodes(NETWORK)).isEmpty();
+    }
+}
