@@ -6,7 +6,8 @@
   // The page of an application asks how it stands, and loads again only when that has changed.
   const followed = document.querySelector('[data-follow]');
   const ask = () => {
-    if (document.hidden) return;
+    // a new page would lose a product that is being typed
+    if (document.hidden || [...document.querySelectorAll('input[type=text], textarea')].some(field => field.value)) return;
     fetch(followed.dataset.follow, { credentials: 'omit' })
       .then(answer => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))))
       .then(now => {

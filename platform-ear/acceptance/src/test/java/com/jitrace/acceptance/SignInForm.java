@@ -53,7 +53,8 @@ public final class SignInForm {
         HttpResponse<String> answer = site.send(request(name, password));
         assertThat(answer.headers().firstValue("Location"))
                 .as("%s %s", answer.statusCode(), answer.body())
-                .hasValueSatisfying(to -> assertThat(to).containsPattern("/console/(home|receive|search)\\.xhtml$"));
+                .hasValueSatisfying(
+                        to -> assertThat(to).containsPattern("/console/(home|start|receive|search)\\.xhtml$"));
         return answer;
     }
 

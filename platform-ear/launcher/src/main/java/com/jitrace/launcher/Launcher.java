@@ -75,6 +75,9 @@ public final class Launcher {
             say("  " + platform.publicUrl() + "/demo       a tour of the demo: start here");
         }
         platform.links().ifPresent(file -> say("  operators who have not signed in yet find their links in " + file));
+        if (platform.links().isPresent()) {
+            say("  no brand yet? In the archive, bin/jitrace first-brand admits your own");
+        }
         say("");
         say("Ctrl-C stops it; everything is kept in " + platform.home());
     }

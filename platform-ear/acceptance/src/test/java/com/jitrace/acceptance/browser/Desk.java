@@ -18,7 +18,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -118,10 +117,12 @@ final class Desk implements AutoCloseable {
         if (tab.count() == 0) {
             Locator section = page.locator("[data-pages~=" + name + "]");
             if (section.count() == 0) {
-                // a brand without parts has no menu entries for them, only a link to the first of their pages
-                open("products").click("to-parts");
-                page.navigate(URI.create(page.url()).resolve(name + ".xhtml").toString());
-                return this;
+                // a feature that the brand has not used yet; most pages for parts are not even listed before its first
+                // part
+                open("features");
+                if (section.count() == 0) {
+                    return DeskSteps.go(this, name);
+                }
             }
             click(section);
             if (page.url().endsWith("/" + name + ".xhtml")) {
@@ -200,7 +201,8 @@ final class Desk implements AutoCloseable {
 
     /** Clicks on the to-do of the home page that contains these words. */
     Desk follow(String words) {
-        return open("home").click(page.getByTestId("todo").filter(new Locator.FilterOptions().setHasText(words)));
+        return open(page.getByTestId("nav-tasks").count() > 0 ? "tasks" : "home")
+                .click(page.getByTestId("todo").filter(new Locator.FilterOptions().setHasText(words)));
     }
 
     Desk isTold(String words) {
@@ -258,6 +260,21 @@ final class Desk implements AutoCloseable {
         page.navigate(address + sign + "lang=en");
         assertThat(page.locator("html")).hasAttribute("lang", "en");
         return shown(name);
+    }
+
+    /** Checks the page in both themes; in the full size or with {@code -Dpages.all=1} also in Chinese. */
+    Desk inEachLook(String name) {
+        boolean inChinese = TestSize.of("pages.all", 1, 0) == 1;
+        for (String language : inChinese ? List.of("zh", "en") : List.of("en")) {
+            if (inChinese) {
+                click("language");
+            }
+            for (String theme : List.of("dark", "light")) {
+                page.evaluate("theme => document.documentElement.dataset.theme = theme", theme);
+                shown(String.join("-", name, language, theme));
+            }
+        }
+        return this;
     }
 
     static void shoot(Page page, String name) {

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.process.Deadline;
 import com.jitrace.rules.TestSize;
+import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
 /** Steps at a desk that need few page loads. */
 final class DeskSteps {
+    private static final int TABS_MAX = 120;
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(TestSize.isFull() ? 310 : 75);
     private static final String IS_SERVED = """
             async ([selector, words]) => {
@@ -44,5 +47,22 @@ final class DeskSteps {
                 .as(() -> selector + " with '" + words + "' in "
                         + desk.page().locator("main").innerText())
                 .isTrue();
+    }
+
+    static Keyboard tabTo(Page page, String id) {
+        return tabTo(page.getByTestId(id).first());
+    }
+
+    static Keyboard tabTo(Locator element) {
+        Page page = element.page();
+        element.waitFor();
+        page.waitForLoadState();
+        for (int tabs = 0;
+                !Boolean.TRUE.equals(element.evaluateAll("all => all.includes(document.activeElement)"));
+                tabs++) {
+            assertThat(tabs).as("presses of Tab to " + element).isLessThan(TABS_MAX);
+            page.keyboard().press("Tab");
+        }
+        return page.keyboard();
     }
 }

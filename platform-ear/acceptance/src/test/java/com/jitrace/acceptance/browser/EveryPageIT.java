@@ -65,7 +65,7 @@ class EveryPageIT {
                     "to-partner",
                     "to-revoke",
                     "to-withdraw",
-                    "to-zone",
+                    "feature",
                     "to-despatch",
                     "to-transport",
                     "to-webhook",
@@ -131,7 +131,7 @@ class EveryPageIT {
     void theChosenLanguageStaysOnTheNextPage() {
         try (Desk desk = Desk.signIn(site, "brand-admin")) {
             assertThat(desk.click("language").page().locator("h1")).hasText("概览");
-            assertThat(desk.open("recalls").page().locator("h1")).hasText("召回");
+            assertThat(desk.open("products").page().locator("h1")).hasText("产品");
         }
     }
 

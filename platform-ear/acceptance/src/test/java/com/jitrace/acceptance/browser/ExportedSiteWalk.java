@@ -194,7 +194,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
     private void export(Desk admin) throws IOException {
         admin.open("team").click("to-leaving").click("export-site").isTold("second administrator");
         try (Desk second = Desk.signIn(site, "brand-admin-2")) {
-            second.open("approvals")
+            second.open("tasks")
                     .click(second.page().getByLabel(Pattern.compile("^Approve.*all data")))
                     .isTold("Approved");
         }

@@ -21,7 +21,7 @@ record LeavingWalk(FreshBrand site, Desk admin, Path zip) {
     void walk() throws IOException, InterruptedException {
         try (Desk second = Desk.signIn(site, "brand-admin-2")) {
             admin.open("team").click("to-leaving").click("export-all").isTold("second administrator");
-            second.open("approvals")
+            second.open("tasks")
                     .click(second.page().getByLabel(Pattern.compile("^Approve.*all data")))
                     .isTold("Approved");
             admin.page().mouse().move(0, 0);

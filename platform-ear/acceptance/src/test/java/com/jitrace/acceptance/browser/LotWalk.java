@@ -134,7 +134,7 @@ final class LotWalk {
                 .containsPattern(site.partnerName() + "\\s+16\\b");
         brand.fill("confirmation", LOT).click("recall").isTold("can now approve");
         assertThat(brand.page().getByTestId("recall-waiting")).containsText("Recall " + LOT);
-        assertThat(office.brandAt("approvals").page().locator("main")).containsText("Glass splinters / 可能含有玻璃碎片");
+        assertThat(office.brandAt("tasks").page().locator("main")).containsText("Glass splinters / 可能含有玻璃碎片");
         assertThat(brand.page().getByTestId("approve")).hasCount(0);
         office.approve();
         assertThat(office.brandAt("home").page().locator(".news"))

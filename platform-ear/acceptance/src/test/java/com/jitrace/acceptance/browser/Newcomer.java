@@ -27,7 +27,12 @@ final class Newcomer {
             assertThat(mei.page().getByTestId("stage")).hasAttribute("data-stage", "RECEIVED");
             ownPage = mei.page().getByTestId("address").innerText();
             mei.click("look").isRefused("It is not there yet.");
-            mei.shown("day-application");
+            mei.fill("name", "A mistake").fill("gtin", "6921234500019").click("prepare");
+            DeskSteps.tabTo(mei.page(), "remove-prepared").press("Enter");
+            assertThat(mei.page().getByTestId("prepared")).hasCount(0);
+            mei.fill("name", "Prepared rosé").fill("gtin", "6921234500002").click("prepare");
+            assertThat(mei.page().getByTestId("prepared")).containsText("Prepared rosé");
+            mei.inEachLook("day-application");
         }
     }
 

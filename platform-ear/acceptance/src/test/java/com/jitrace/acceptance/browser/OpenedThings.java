@@ -29,7 +29,7 @@ record OpenedThings(SharedSite site) {
         }
 
         try (Desk desk = Desk.signIn(site, "brand-admin")) {
-            desk.open("quality")
+            DeskSteps.go(desk, "quality")
                     .fill("quality-of", part())
                     .fill("quality-words", "Cracks at the edge")
                     .fill("quality-remedy", "Do not fit it")
@@ -78,8 +78,8 @@ record OpenedThings(SharedSite site) {
                             .get("id")
                             .getAsString());
         }
-        if (List.of("brand-admin", "brand-user").contains(role)) {
-            addresses.addAll(List.of("/console/serials.xhtml", "/console/captures.xhtml"));
+        if (role.equals("brand-admin")) {
+            addresses.addAll(List.of("/console/start.xhtml", "/console/serials.xhtml", "/console/captures.xhtml"));
             desk.open("products")
                     .upload("file", "wines.csv", "EAN,name,Price\n123,Brut,9.90\n")
                     .click("take-file");

@@ -20,6 +20,7 @@ class OperatorJourneyIT {
     void anEmptyInstallationBehindAProxyGetsItsFirstBrand() throws IOException {
         try (PublicSite empty = PublicSite.open("day");
                 Browser browser = empty.browser(site.playwright())) {
+            new FirstLabelWalk(empty, browser).walk();
             new FirstDayWalk(empty, browser).walk();
             ProxyWalk visitors = new ProxyWalk(empty);
             visitors.twoVisitorsHaveSeparateLimits();

@@ -157,7 +157,7 @@ final class OwnKeyWalk {
     private void checkFromOutside(Desk desk, Path folder) throws IOException, InterruptedException {
         desk.open("team").click("to-leaving").click("export-site").isTold("second administrator");
         try (Desk second = signIn("brand-admin-2")) {
-            second.open("approvals")
+            second.open("tasks")
                     .click(second.page().getByLabel(Pattern.compile("^Approve.*all data")))
                     .isTold("Approved");
         }

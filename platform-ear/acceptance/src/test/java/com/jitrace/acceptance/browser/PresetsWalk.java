@@ -329,7 +329,7 @@ final class PresetsWalk implements AutoCloseable {
     }
 
     private void approve() {
-        leave(go(approver, "approvals").click("approve").isTold("Approved"));
+        leave(go(approver, "tasks").click("approve").isTold("Approved"));
     }
 
     private static Desk choose(Desk desk, String list, String words) {

@@ -58,6 +58,10 @@ final class PublicSite implements Site, AutoCloseable {
         return platform.url();
     }
 
+    Path home() {
+        return platform.home();
+    }
+
     /** A browser that resolves the public name to this machine. */
     Browser browser(Playwright playwright) {
         return ChromiumFinder.launch(playwright, "--host-resolver-rules=MAP " + NAME + " 127.0.0.1:" + proxy.port());

@@ -1,10 +1,10 @@
 package com.jitrace.acceptance.browser;
 
+import static com.jitrace.acceptance.browser.DeskSteps.tabTo;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
-import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 
 /** A brand's people pack and ship: by the form, from a list that follows changes, and by keyboard alone. */
 final class WarehouseWalk {
-    private static final int TABS_MAX = 120;
     private static final double PLACES_READ_MILLIS_MAX = 30_000;
 
     private final BrandOffice office;
@@ -102,8 +101,7 @@ final class WarehouseWalk {
             Page page = desk.page();
             tabTo(page, "name").type(site.user("brand-admin-2"));
             tabTo(page, "password").type(site.password("brand-admin-2") + "\n");
-            tabTo(page.getByTestId("todo").filter(new Locator.FilterOptions().setHasText(batch)))
-                    .press("Enter");
+            tabTo(page, "nav-tasks").press("Enter");
             assertThat(page.getByTestId("approval-what").first())
                     .containsText("Export 20 of 20 codes of batch " + batch);
             tabTo(page, "approve").press("Enter");
@@ -128,22 +126,5 @@ final class WarehouseWalk {
                     .startsWith("%PDF-")
                     .endsWith("%%EOF\n");
         }
-    }
-
-    private static Keyboard tabTo(Page page, String id) {
-        return tabTo(page.getByTestId(id).first());
-    }
-
-    private static Keyboard tabTo(Locator element) {
-        Page page = element.page();
-        element.waitFor();
-        page.waitForLoadState();
-        for (int tabs = 0;
-                !Boolean.TRUE.equals(element.evaluateAll("all => all.includes(document.activeElement)"));
-                tabs++) {
-            assertThat(tabs).as("presses of Tab to " + element).isLessThan(TABS_MAX);
-            page.keyboard().press("Tab");
-        }
-        return page.keyboard();
     }
 }

@@ -36,8 +36,13 @@ final class Winery implements AutoCloseable {
 
     void invitesAColleague() {
         assertThat(mei.page().getByTestId("tenant")).hasText("Helan Estate");
-        assertThat(mei.page().getByTestId("first-steps").locator("li")).hasCount(3);
-        mei.shown("day-first-steps").click("first-example").click("keep-draft").isTold("The draft is saved.");
+        assertThat(mei.page().getByTestId("name")).hasValue("Prepared rosé");
+        assertThat(mei.open("home").page().getByTestId("first-steps").locator("li"))
+                .hasCount(3);
+        mei.inEachLook("day-first-steps")
+                .click("first-example")
+                .click("keep-draft")
+                .isTold("The draft is saved.");
         mei.open("products").click("discard").isTold("thrown away");
         assertThat(mei.page().getByTestId("product")).hasCount(0);
         mei.open("team").fill("login", "wei@helan").fill("name", "Wei Chen");

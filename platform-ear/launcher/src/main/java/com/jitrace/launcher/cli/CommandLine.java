@@ -53,6 +53,10 @@ public final class CommandLine {
         add("stop", "stops it and waits until everything has ended", CommandLine::stop);
         add("status", "says whether it runs and is ready (exit code 0, else 1 or 3)", CommandLine::status);
         add("doctor", "checks this machine and the settings, and changes nothing", CommandLine::doctor);
+        add(
+                "first-brand",
+                "admits your own brand with a licence, and prints its sign-in link",
+                CommandLine::firstBrand);
         add("backup", "writes data and keys of one moment to a file, also while it runs", CommandLine::backup);
         add("restore", "puts a backup into an empty data folder", CommandLine::restore);
         add("mark-restored", "treats data that were put back by other means like a restore", CommandLine::markRestored);
@@ -125,6 +129,15 @@ public final class CommandLine {
         installation.refuseRootOnOthersData();
         installation.refuseNamelessChain();
         return Launcher.run(installation::settings, service ? NEEDS_A_PERSON : FAILED);
+    }
+
+    private static int firstBrand(Installation installation, List<String> arguments, Consumer<String> tell) {
+        installation.refuseRootOnOthersData();
+        if (installation.settings().application().demo()) {
+            throw new CannotStart(
+                    "The demo has its brands already. Start JiTrace in another data folder, without JITRACE_DEMO");
+        }
+        return FirstBrandCommand.run(installation.settings().home(), arguments, tell);
     }
 
     private static int backup(Installation installation, List<String> arguments, Consumer<String> tell) {

@@ -205,6 +205,15 @@ class CommandLineTest {
     }
 
     @Test
+    void theFirstBrandNeedsItsOptionsAndARunningInstallation() {
+        assertThat(run("first-brand", "--name", "Tea", "--prefix", "4012345")).isEqualTo(CommandLine.WRONG_USE);
+        assertThat(said()).startsWith("usage: first-brand");
+        assertThat(run("first-brand", "--name", "Tea", "--prefix", "4012345", "--admin", "mei"))
+                .isEqualTo(CommandLine.FAILED);
+        assertThat(said()).contains("start it first");
+    }
+
+    @Test
     void aRestoreNamesItsOptions() {
         assertThat(run("restore", "a.tar.gz", "--newer")).isEqualTo(CommandLine.FAILED);
         assertThat(said()).startsWith("usage: restore").contains("--keep-keys");

@@ -1,6 +1,8 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.goods.catalogue.ApplicantProducts;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,9 +18,11 @@ class Applications {
 
     private final Databases databases;
     private final MailingApplicants applicants;
+    private final ApplicantProducts products;
 
     @Inject
-    Applications(Databases databases, MailingApplicants applicants) {
+    Applications(Databases databases, MailingApplicants applicants, ApplicantProducts products) {
+        this.products = products;
         this.databases = databases;
         this.applicants = applicants;
     }
@@ -90,5 +94,11 @@ class Applications {
                 .setParameter("brand", brand)
                 .setParameter("partner", partner)
                 .uniqueResultOptional();
+    }
+
+    /** Gives the brand that a proposal with this content admits the products of its application. */
+    void handOverProducts(CanonicalJson content) {
+        content.optionalText("application")
+                .ifPresent(id -> products.handOver(id, new OrganisationId(content.text("organisation"))));
     }
 }

@@ -53,7 +53,7 @@ public record BrandRequest(
         require(faults, !legalName.isEmpty() && legalName.length() <= LEGAL_NAME_CHARACTERS_MAX, "apply.legal-bad");
         require(faults, isName(displayName), "apply.name-bad");
         require(faults, domain.length() <= 240 && DomainName.isValid(domain), "apply.domain-bad");
-        require(faults, PREFIXES.matcher(prefixes).matches() && !overlapsItself(), "apply.prefixes-bad");
+        require(faults, arePrefixes(prefixes), "apply.prefixes-bad");
         require(faults, !contact.isEmpty() && contact.length() <= CONTACT_CHARACTERS_MAX, "apply.contact-bad");
         require(faults, Invitee.isLogin(login), "team.login-bad");
         require(faults, codes >= 1 && codes <= CODES_MAX, "apply.codes-bad");
@@ -66,7 +66,12 @@ public record BrandRequest(
         }
     }
 
-    private boolean overlapsItself() {
+    /** @param prefixes separated by single blanks */
+    public static boolean arePrefixes(String prefixes) {
+        return PREFIXES.matcher(prefixes).matches() && !overlapsItself(prefixes);
+    }
+
+    private static boolean overlapsItself(String prefixes) {
         List<String> own = List.of(prefixes.split(" "));
         for (int i = 0; i < own.size(); i++) {
             if (overlap(own.get(i), String.join(" ", own.subList(i + 1, own.size())))) {

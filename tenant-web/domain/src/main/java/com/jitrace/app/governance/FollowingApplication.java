@@ -1,5 +1,7 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.goods.catalogue.ApplicantProducts;
+import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
@@ -7,9 +9,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
@@ -56,6 +60,7 @@ public class FollowingApplication {
     private final Accounts accounts;
     private final Invitations invitations;
     private final ChainGateway chain;
+    private final ApplicantProducts products;
 
     @Inject
     FollowingApplication(
@@ -63,7 +68,9 @@ public class FollowingApplication {
             ValidatingDomains domains,
             Accounts accounts,
             Invitations invitations,
-            ChainGateway chain) {
+            ChainGateway chain,
+            ApplicantProducts products) {
+        this.products = products;
         this.databases = databases;
         this.domains = domains;
         this.accounts = accounts;
@@ -106,6 +113,27 @@ public class FollowingApplication {
                 organisation(application).orElseThrow(),
                 ProposalExecution.firstAdministrator(name, application.contact()),
                 Invitations.BY_THE_INSTALLATION));
+    }
+
+    public List<ProductWords> products(String key) {
+        return undecided(key).map(found -> products.of(found.id())).orElse(List.of());
+    }
+
+    /** Keeps a product for the time after the admission. Returns the faults. */
+    public List<FieldFault> prepare(String key, ProductWords words) {
+        return undecided(key)
+                .map(found -> products.keep(found.id(), found.prefixes(), words))
+                .orElseGet(() -> List.of(FieldFault.of("", "prepare.decided")));
+    }
+
+    public void removeProduct(String key, String gtin) {
+        undecided(key).ifPresent(found -> products.remove(found.id(), gtin));
+    }
+
+    private Optional<Application> undecided(String key) {
+        return find(key)
+                .filter(found ->
+                        found.state() == Application.State.OPEN || found.state() == Application.State.PROPOSED);
     }
 
     private Standing standing(Application found) {

@@ -56,6 +56,7 @@ class ProposalExecution {
                             content.text("provedBy"),
                             content.whole("provedAt")),
                     content.text("party"));
+            applications.handOverProducts(content);
             accounts.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
         } else if (proposal.kind() == Proposal.Kind.PARTNER) {
             OrganisationId brand = new OrganisationId(content.text("brand"));

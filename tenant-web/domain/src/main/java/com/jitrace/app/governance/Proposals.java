@@ -126,6 +126,12 @@ public class Proposals {
                 .orElseGet(() -> sendIfReady(id));
     }
 
+    /** Signs with each key of the data folder; no account may. */
+    public Stands approveAsInstallation(String id) {
+        signing.signWithAllStoredKeys(id);
+        return sendIfReady(id);
+    }
+
     private Stands sendIfReady(String id) {
         Optional<String> invitation = sending.send(id);
         return new Stands(find(id).orElseThrow(), invitation);

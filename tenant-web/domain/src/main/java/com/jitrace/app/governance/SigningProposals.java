@@ -1,6 +1,8 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Approval;
@@ -28,7 +30,27 @@ class SigningProposals {
     }
 
     Optional<String> signer() {
-        return keys.operatorOf(login());
+        return isInstallation() ? Optional.empty() : keys.operatorOf(login());
+    }
+
+    private boolean isInstallation() {
+        return unitOfWork.user().accountId().equals(Invitations.BY_THE_INSTALLATION);
+    }
+
+    /** Only for a command from the data folder, whose owner can read these keys anyway. The proposal's state tells whether they were enough. */
+    void signWithAllStoredKeys(String id) {
+        if (!isInstallation()) {
+            throw new NotAllowed("a person signs with one key");
+        }
+        List<Governed> statements = unitOfWork.inControlDatabase(
+                session -> session.find(Proposal.class, id).statements());
+        for (String login : keys.logins()) {
+            add(
+                    id,
+                    keys.operatorOf(login).orElseThrow(),
+                    keys.sign(login, statements).stream().map(Approval::sig).toList(),
+                    false);
+        }
     }
 
     Optional<String> signWithStoredKey(String id) {

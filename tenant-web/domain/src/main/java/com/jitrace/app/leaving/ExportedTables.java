@@ -6,11 +6,13 @@ import com.jitrace.app.consumer.campaign.Campaign;
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.firstlabel.FirstLabel;
 import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.goods.transport.TransportRows;
+import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -50,6 +52,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     static final List<String> NAMES = Stream.of(
                     LISTED,
                     Campaign.EXPORTED_TABLES,
+                    FirstLabel.EXPORTED_TABLES,
+                    MonthlyReport.EXPORTED_TABLES,
                     BrandPhrases.EXPORTED_TABLES,
                     HiddenCodeRanges.EXPORTED_TABLES,
                     Alerts.EXPORTED_TABLES,

@@ -130,6 +130,15 @@ public final class Paper implements AutoCloseable {
         });
     }
 
+    /** The same with one line for each row; an ellipsis ends a first cell that is too long. */
+    public void tableOfLines(List<Integer> shares, List<String> header, List<List<String>> rows) {
+        drawn(() -> {
+            PaperTable table = new PaperTable(pages, lines, part("Table"), shares);
+            table.draw(header, rows.stream().map(table::shortened).toList());
+            return this;
+        });
+    }
+
     public void heading(String words) {
         drawn(() -> {
             pages.need(Style.HEADING.leading() + 4 * Style.BODY.leading() + GAP);

@@ -26,6 +26,15 @@ record PaperTable(Pages pages, Lines lines, PDStructureElement table, List<Integ
         pages.down(PADDING);
     }
 
+    List<String> shortened(List<String> row) {
+        List<String> name = lines.of(row.getFirst(), width(0) - 2 * PADDING - 2 * CELL.size(), CELL.size());
+        List<String> cells = new ArrayList<>(row);
+        if (name.size() > 1) {
+            cells.set(0, name.getFirst() + "…");
+        }
+        return cells;
+    }
+
     private List<List<String>> wrapped(List<String> cells) throws IOException {
         List<List<String>> all = new ArrayList<>();
         for (int column = 0; column < cells.size(); column++) {

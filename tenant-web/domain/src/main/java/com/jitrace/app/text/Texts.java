@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 public final class Texts {
     static final List<String> AREAS = List.of(
             "alerts",
+            "guidance",
+            "monthly",
             "campaigns",
             "cases",
             "catalogue",

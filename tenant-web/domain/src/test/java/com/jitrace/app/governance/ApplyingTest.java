@@ -1,9 +1,13 @@
 package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.governance.tier.WorkingForBrands;
 import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -12,6 +16,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
@@ -19,6 +24,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +80,34 @@ class ApplyingTest {
                         .brand())
                 .isEqualTo(partner.id());
         assertThat(apply.get()).isEqualTo(new Applying.NotApplied(List.of("apply.brand-already")));
+    }
+
+    @Test
+    void anApplicantPreparesALimitedNumberOfItsOwnProductsUntilTheDecision() {
+        FollowingApplication following = APPLICATION.the(FollowingApplication.class);
+        String key = ((Applying.Applied) apply("Preparing")).key();
+        String prefix = following.look(key).orElseThrow().application().prefixes();
+        IntFunction<ProductWords> tea = number -> new ProductWords(
+                Gtin.withCheck("0" + prefix + String.valueOf(10_000 + number)).value(), "Tea", "");
+        assertThat(following.prepare(key, new ProductWords(BRAND.gtin(1), "", "")))
+                .map(FieldFault::code)
+                .containsExactly("import.name-length", "import.foreign-gtin");
+        IntStream.range(0, 20).forEach(number -> following.prepare(key, tea.apply(number)));
+        assertThat(following.prepare(key, tea.apply(20))).map(FieldFault::code).containsExactly("prepare.too-many");
+        following.removeProduct(key, tea.apply(0).gtin());
+        assertThat(following.products(key)).hasSize(19);
+        assertThat(following.products("another key")).isEmpty();
+        change("UPDATE application SET state = 'DECLINED' WHERE display_name = 'Preparing'");
+        assertThat(following.prepare(key, tea.apply(0))).map(FieldFault::code).containsExactly("prepare.decided");
+    }
+
+    @Test
+    void noOperatorSignsWithTheKeysOfAll() {
+        assertThatThrownBy(() -> TestOrganisation.operator(APPLICATION)
+                        .as(
+                                Role.OPERATOR,
+                                () -> APPLICATION.the(Proposals.class).approveAsInstallation("any")))
+                .isInstanceOf(NotAllowed.class);
     }
 
     private void admit(String name) {

@@ -5,15 +5,17 @@ import com.jitrace.app.start.demo.DemoSeeding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** Lets the first people into an installation: creates the demo data, or else writes the links for operators. */
+/** Lets the first people into an installation: creates the demo data, or else writes the links for operators and waits for the first brand. */
 @ApplicationScoped
 class FirstAccounts implements BackgroundWorker {
     private final Settings settings;
     private final DemoSeeding demo;
     private final OperatorLinks operators;
+    private final FirstBrandRequests firstBrand;
 
     @Inject
-    FirstAccounts(Settings settings, DemoSeeding demo, OperatorLinks operators) {
+    FirstAccounts(Settings settings, DemoSeeding demo, OperatorLinks operators, FirstBrandRequests firstBrand) {
+        this.firstBrand = firstBrand;
         this.settings = settings;
         this.demo = demo;
         this.operators = operators;
@@ -24,7 +26,10 @@ class FirstAccounts implements BackgroundWorker {
         if (settings.demo()) {
             threads.start("demo", demo::seed);
         } else {
-            threads.start("operators", operators::write);
+            threads.start("operators", () -> {
+                operators.write();
+                firstBrand.serve();
+            });
         }
     }
 }

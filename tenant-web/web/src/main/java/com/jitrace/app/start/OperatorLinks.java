@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class OperatorLinks {
     private static final Logger LOG = Logger.getLogger(OperatorLinks.class.getName());
-    private static final String JOIN = "/console/join.xhtml?token=";
+    static final String JOIN = "/console/join.xhtml?token=";
     private static final String PASSWORD = "/console/password.xhtml?token=";
 
     private final InvitingOperators inviting;
@@ -83,16 +83,13 @@ public class OperatorLinks {
         return tokens;
     }
 
-    private static void replace(Path file, List<String> lines) throws IOException {
+    static void replace(Path file, List<String> lines) throws IOException {
         Files.createDirectories(file.resolveSibling("."));
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(draft);
         Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(
-                draft,
-                String.join("\n", lines) + "\n",
-                StandardCharsets.US_ASCII,
-                StandardOpenOption.TRUNCATE_EXISTING);
+                draft, String.join("\n", lines) + "\n", StandardCharsets.UTF_8, StandardOpenOption.TRUNCATE_EXISTING);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

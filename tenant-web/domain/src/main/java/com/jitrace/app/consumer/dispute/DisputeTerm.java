@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.dispute;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -20,5 +22,10 @@ class DisputeTerm {
                         "(buyer_words <> '' OR holder_words <> '')",
                         WORDS_KEPT)
                 .erasing("buyer_words = '', holder_words = ''");
+    }
+
+    @Produces
+    static FeatureUse useOfOwnerDispute() {
+        return new FeatureUse(Feature.DISPUTES, "SELECT 1 FROM owner_dispute");
     }
 }

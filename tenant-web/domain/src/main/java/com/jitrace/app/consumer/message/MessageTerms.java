@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.message;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -20,5 +22,10 @@ class MessageTerms {
     @Produces
     Term ofMessages() {
         return new Term("owner_message", List.of("id"), "created_at", "kind <> 'RECALL'", MESSAGES_KEPT);
+    }
+
+    @Produces
+    static FeatureUse useOfOwnerContact() {
+        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM owner_contact");
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -19,5 +21,10 @@ class OwnerTerms {
     @Produces
     Term ofProofLinks() {
         return new Term("owner_link", List.of("id"), "not_after", "TRUE", Duration.ZERO);
+    }
+
+    @Produces
+    static FeatureUse useOfOwnerRecovery() {
+        return new FeatureUse(Feature.RECOVERIES, "SELECT 1 FROM owner_recovery");
     }
 }

@@ -1,11 +1,17 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
 
 /** Collects checks for the sums by item, day and place, and writes many with one statement, in the caller's transaction. */
 final class CheckRows {
@@ -23,8 +29,27 @@ final class CheckRows {
     private final List<List<?>> days = new ArrayList<>();
     private final List<List<?>> sightings = new ArrayList<>();
 
-    CheckRows(Session session) {
+    private final Instant now;
+    private @Nullable ZoneId zone;
+
+    CheckRows(Session session, Instant now) {
         this.session = session;
+        this.now = now;
+    }
+
+    /** 1 if the brand's own month is another than that of UTC, else 0. A check carries no time of day, but is stored within moments. */
+    private int inOtherMonth(Check check) {
+        LocalDate day = LocalDate.ofEpochDay(check.epochDay());
+        if (day.getDayOfMonth() > 1 && day.getDayOfMonth() < day.lengthOfMonth()) {
+            return 0;
+        }
+        if (zone == null) {
+            zone = Sites.zone(session);
+        }
+        long start = Duration.ofDays(check.epochDay()).toMillis();
+        Instant at = Instant.ofEpochMilli(
+                Math.clamp(now.toEpochMilli(), start, start + Duration.ofDays(1).toMillis() - 1));
+        return at.atZone(zone).getMonth() == day.getMonth() ? 0 : 1;
     }
 
     /**
@@ -59,8 +84,9 @@ final class CheckRows {
         Sql there = Sql.of("epoch_day = ? AND place = ?", check.epochDay(), place.region());
         Sql oneLess = Sql.of("checks = GREATEST(0, checks - 1)");
         Sql.of(
-                        "UPDATE item_check_day SET ? WHERE ? AND ? AND stage = ? AND guessed = ?",
+                        "UPDATE item_check_day SET ?, in_other_month = LEAST(checks, GREATEST(0, in_other_month - ?)) WHERE ? AND ? AND stage = ? AND guessed = ?",
                         oneLess,
+                        inOtherMonth(check),
                         ofItem,
                         there,
                         item.stage(),
@@ -90,16 +116,18 @@ final class CheckRows {
                 place.guessed(),
                 checks,
                 wrongCodes,
-                secondClaims));
+                secondClaims,
+                checks * inOtherMonth(check)));
     }
 
     void flush() {
         String more = "checks = checks + VALUES(checks)";
         write(
                 itemDays,
-                "item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)",
+                "item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims, in_other_month)",
                 more
-                        + ", wrong_inner_codes = wrong_inner_codes + VALUES(wrong_inner_codes), second_claims = second_claims + VALUES(second_claims)");
+                        + ", wrong_inner_codes = wrong_inner_codes + VALUES(wrong_inner_codes), second_claims = second_claims + VALUES(second_claims)"
+                        + ", in_other_month = in_other_month + VALUES(in_other_month)");
         write(items, "item_check (ref, item_index, stage, region, checks, first_month)", more);
         write(
                 days,

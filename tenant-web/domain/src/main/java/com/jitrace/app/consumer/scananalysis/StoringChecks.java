@@ -2,10 +2,14 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +22,11 @@ import org.hibernate.Session;
 public class StoringChecks {
     private final Databases databases;
     private final Events events;
+    private final Clock clock;
 
     @Inject
-    StoringChecks(Databases databases, Events events) {
+    StoringChecks(Databases databases, Events events, Clock clock) {
+        this.clock = clock;
         this.databases = databases;
         this.events = events;
     }
@@ -38,7 +44,7 @@ public class StoringChecks {
                         Collectors.toList()));
         databases.of(brand, session -> {
             Thresholds thresholds = Thresholds.of(session);
-            CheckRows rows = new CheckRows(session);
+            CheckRows rows = new CheckRows(session, clock.instant());
             Map<Histories.Item, History> histories = new Histories(session).lock(List.copyOf(byItem.keySet()));
             byItem.forEach((item, ofItem) -> histories.put(
                     item, add(session, rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds)));
@@ -72,5 +78,10 @@ public class StoringChecks {
                             score.level().name()));
         }
         return history;
+    }
+
+    @Produces
+    static FeatureUse useOfAlertThreshold() {
+        return new FeatureUse(Feature.THRESHOLDS, "SELECT 1 FROM alert_threshold");
     }
 }

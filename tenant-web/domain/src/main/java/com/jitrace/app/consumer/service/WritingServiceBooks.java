@@ -8,11 +8,14 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -177,5 +180,20 @@ public class WritingServiceBooks {
                     .execute(session);
             return Optional.empty();
         });
+    }
+
+    @Produces
+    static FeatureUse useOfServiceEntry() {
+        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM service_entry");
+    }
+
+    @Produces
+    static FeatureUse useOfWorkshop() {
+        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM workshop");
+    }
+
+    @Produces
+    static FeatureUse useOfWarranty() {
+        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM warranty");
     }
 }

@@ -49,16 +49,23 @@ public record Arrivals(String table, long now) {
 
     /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
     public Sql place(Session session) {
-        Map<String, List<String>> areas = Holdings.territories().list(session, Territory.class).stream()
-                .collect(Collectors.groupingBy(
-                        Territory::toParty,
-                        Collectors.flatMapping(one -> Stream.of(one.regions().split(" ")), Collectors.toList())));
+
         List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN '' THEN ''")));
-        areas.forEach((party, some) -> destinations.add(Sql.of("WHEN ? THEN ?", party, destination(some))));
+        destinations(session).forEach((party, area) -> destinations.add(Sql.of("WHEN ? THEN ?", party, area)));
         return Sql.of(
                 "IF(?, CONVERT(CASE " + table + ".addressee ? ELSE '' END USING ascii), " + table + ".place)",
                 isDelivered(),
                 Sql.joined(" ", destinations));
+    }
+
+    /** The only region or country of each partner's territory; "" if it has several countries. */
+    public static Map<String, String> destinations(Session session) {
+        return Holdings.territories().list(session, Territory.class).stream()
+                .collect(Collectors.groupingBy(
+                        Territory::toParty,
+                        Collectors.flatMapping(
+                                one -> Stream.of(one.regions().split(" ")),
+                                Collectors.collectingAndThen(Collectors.toList(), Arrivals::destination))));
     }
 
     private static String destination(List<String> areas) {

@@ -1,10 +1,13 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
@@ -94,5 +97,15 @@ public class Catalogue {
     public static List<String> names(Session session, Collection<String> ids) {
         return Sql.of("SELECT name FROM product WHERE id IN (?) ORDER BY name", ids)
                 .texts(session);
+    }
+
+    @Produces
+    static FeatureUse useOfProduct() {
+        return new FeatureUse(Feature.PRODUCTS, "SELECT 1 FROM product");
+    }
+
+    /** The rows {@code id, name} of all products, also of withdrawn ones. */
+    public static Sql allNames() {
+        return Sql.of("SELECT id, name FROM product");
     }
 }

@@ -42,6 +42,12 @@ public sealed interface LabelProof {
             return svg;
         }
 
+        public String svg(LabelItem item) {
+            try (Typesetter typesetter = new Typesetter()) {
+                return layout.svg(item, typesetter);
+            }
+        }
+
         public double moduleMillimetres() {
             return layout.symbol().module();
         }

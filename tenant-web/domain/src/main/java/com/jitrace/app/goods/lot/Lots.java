@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
@@ -14,6 +16,7 @@ import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Release;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
@@ -153,5 +156,10 @@ public class Lots {
                         ProductionLot.class)
                 .setParameter("product", product)
                 .list();
+    }
+
+    @Produces
+    static FeatureUse useOfProductionLot() {
+        return new FeatureUse(Feature.LOTS, "SELECT 1 FROM production_lot");
     }
 }

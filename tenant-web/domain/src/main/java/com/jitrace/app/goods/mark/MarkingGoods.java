@@ -7,10 +7,13 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -135,5 +138,10 @@ public class MarkingGoods {
     private void publish(Session session, GoodsMark mark, String title) {
         events.publish(session, new GoodsMarked(unitOfWork.newId()));
         log.record(session, unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
+    }
+
+    @Produces
+    static FeatureUse useOfGoodsMark() {
+        return new FeatureUse(Feature.MARKS, "SELECT 1 FROM goods_mark");
     }
 }

@@ -6,11 +6,16 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -37,6 +42,18 @@ class ApprovingPrints implements Decidable {
     }
 
     @Override
+    public OptionalLong labels(ApprovalRequest request) {
+        return OptionalLong.of(request.content().whole("count"));
+    }
+
+    @Override
+    public boolean isWithdrawn(Session session, ApprovalRequest request) {
+        return Sql.of("SELECT COUNT(*) FROM print_order WHERE approval_id = ? AND withdrawn = 0", request.id())
+                        .number(session)
+                == 0;
+    }
+
+    @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
         PrintOrderRows rows = new PrintOrderRows(session, decider.organisation(), clock.millis());
         PrintOrder order = rows.lock(request.content().text("order"));
@@ -58,5 +75,10 @@ class ApprovingPrints implements Decidable {
         String job = jobs.start(rows.session(), order.writing()).id();
         rows.update(order.id(), "job_id = ?, download_open = 1", job);
         return new Executed("job:" + job);
+    }
+
+    @Produces
+    static FeatureUse useOfPrintOrder() {
+        return new FeatureUse(Feature.PRINT_ORDERS, "SELECT 1 FROM print_order");
     }
 }

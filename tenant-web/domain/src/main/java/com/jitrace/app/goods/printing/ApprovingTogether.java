@@ -9,6 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -34,6 +35,16 @@ class ApprovingTogether implements Decidable {
     @Override
     public Set<Role> deciders() {
         return single.deciders();
+    }
+
+    @Override
+    public OptionalLong labels(ApprovalRequest request) {
+        return OptionalLong.of(request.content().whole("count"));
+    }
+
+    @Override
+    public boolean isWithdrawn(Session session, ApprovalRequest request) {
+        return single.isWithdrawn(session, request);
     }
 
     @Override

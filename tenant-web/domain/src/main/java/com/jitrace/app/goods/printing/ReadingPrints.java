@@ -41,6 +41,10 @@ public class ReadingPrints {
         return book.list(Sql.of("TRUE"), offset, ROWS_MAX);
     }
 
+    public List<PrintOrder> ofBatch(String ref) {
+        return book.list(Sql.of("ref = ?", Sql.ascii(ref)), 0, ROWS_MAX);
+    }
+
     public Optional<PrintOrder> find(String id) {
         return book.find(id);
     }

@@ -46,6 +46,11 @@ public class PublicLicences {
         this.clock = clock;
     }
 
+    /** What the operators offer, the smallest first. */
+    public List<LicencePlan> plans() {
+        return databases.readControl(LicencePlan::all);
+    }
+
     /** Newest brands first; pages are counted from 0. */
     public LicencePage page(int number) {
         return pages.get(

@@ -3,6 +3,8 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.UsedFeatures;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -14,6 +16,7 @@ import jakarta.inject.Inject;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the signed-in person's organisation works with, which decides what the console offers; read once in a request. */
@@ -34,11 +37,13 @@ public class OwnTrade {
             boolean orders,
             boolean forBrands,
             boolean releases,
-            ZoneId zone) {
-        public static final Profile PLAIN = new Profile(false, false, false, false, false, false, ZoneOffset.UTC);
+            ZoneId zone,
+            Set<Feature> used) {
+        public static final Profile PLAIN =
+                new Profile(false, false, false, false, false, false, ZoneOffset.UTC, Set.of());
 
         public Profile withParts() {
-            return new Profile(true, admits, shop, orders, forBrands, releases, zone);
+            return new Profile(true, admits, shop, orders, forBrands, releases, zone, used);
         }
     }
 
@@ -54,9 +59,11 @@ public class OwnTrade {
     private final Sites sites;
     private final CurrentUser user;
     private @Nullable Profile profile;
+    private final UsedFeatures features;
 
     @Inject
-    OwnTrade(Databases databases, Sites sites, CurrentUser user) {
+    OwnTrade(Databases databases, Sites sites, CurrentUser user, UsedFeatures features) {
+        this.features = features;
         this.databases = databases;
         this.sites = sites;
         this.user = user;
@@ -77,7 +84,8 @@ public class OwnTrade {
                                             row.getBoolean(5),
                                             true,
                                             row.getBoolean(6),
-                                            ZoneId.of(row.getString(4))))
+                                            ZoneId.of(row.getString(4)),
+                                            features.in(session)))
                             .getFirst());
             profile = new Profile(
                     read.parts(),
@@ -88,7 +96,8 @@ public class OwnTrade {
                             || databases.readControl(
                                     session -> Organisations.worksForOthers(session, who.organisation())),
                     read.releases(),
-                    read.zone());
+                    read.zone(),
+                    read.used());
         }
         return Objects.requireNonNullElse(profile, Profile.PLAIN);
     }

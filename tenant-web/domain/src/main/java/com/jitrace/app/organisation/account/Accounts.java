@@ -129,7 +129,7 @@ public class Accounts {
     }
 
     /** Asks a signed-in person for the password again; returns the key of a text when it is not accepted. */
-    Optional<String> refusePassword(SignedIn who, String password) {
+    public Optional<String> refusePassword(SignedIn who, String password) {
         String login = login(who.accountId());
         return switch (Passwords.SLOTS.work(() -> tryPassword(login, password))) {
             case Welcome welcome -> Optional.empty();

@@ -21,7 +21,8 @@ public class Mailbox {
         APPROVALS,
         ALERTS,
         SECURITY,
-        WORK
+        WORK,
+        MONTHLY
     }
 
     public enum Pace {

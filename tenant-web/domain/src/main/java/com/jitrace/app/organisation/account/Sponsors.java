@@ -81,6 +81,15 @@ public class Sponsors {
         });
     }
 
+    /** One who was just disabled or demoted still counts, or an administrator could remove the others first. */
+    public boolean isOnlyAdministrator(SignedIn who) {
+        return databases.control(session -> Team.all(session, who.organisation()).stream()
+                .filter(account -> account.holdsOffice() || account.wasDemotedAfter(since()))
+                .map(Account::id)
+                .toList()
+                .equals(List.of(who.accountId())));
+    }
+
     boolean mayBeOnePerson(Session session, SignedIn who, String otherId) {
         return ties(session, who).connect(who.accountId(), otherId);
     }

@@ -23,6 +23,6 @@ class ApprovalNotifications {
                 ? new Addressees.ColleaguesOf(change.askedBy(), change.deciders())
                 : Addressees.person(change.askedBy());
         return to.get(
-                asked ? "approval.asked" : decided, change.kind() + " " + change.subject(), "/console/approvals.xhtml");
+                asked ? "approval.asked" : decided, change.kind() + " " + change.subject(), "/console/tasks.xhtml");
     }
 }

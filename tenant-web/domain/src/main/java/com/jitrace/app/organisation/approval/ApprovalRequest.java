@@ -141,6 +141,14 @@ public class ApprovalRequest {
         if (state != State.WAITING || isAskedBy(who)) {
             throw new IllegalStateException("request " + id + " is " + state + "; it is not for " + who.accountId());
         }
+        end(who, as, cameOfIt, now);
+    }
+
+    void approvedAlone(SignedIn who, String cameOfIt, long now) {
+        end(who, State.APPROVED, cameOfIt, now);
+    }
+
+    private void end(SignedIn who, State as, String cameOfIt, long now) {
         state = as;
         decidedBy = who.accountId();
         decidedByName = who.displayName();

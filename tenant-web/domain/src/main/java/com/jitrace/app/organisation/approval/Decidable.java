@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -24,6 +25,16 @@ public interface Decidable {
     /** Whether asking and approving need a recent second factor from people who have one. */
     default boolean needsRecentFactor() {
         return true;
+    }
+
+    /** How many labels it prints, if a brand's only administrator may {@linkplain ApprovingAlone approve it alone}. */
+    default OptionalLong labels(ApprovalRequest request) {
+        return OptionalLong.empty();
+    }
+
+    /** Whether the one who asked has given it up. */
+    default boolean isWithdrawn(Session session, ApprovalRequest request) {
+        return false;
     }
 
     /** What keeps the request from being executed now. It runs just before {@link #execute}, but outside any transaction. */

@@ -131,7 +131,7 @@ public class TwoPersons {
         return new Decided(request);
     }
 
-    private void publish(Session session, ApprovalRequest request) {
+    void publish(Session session, ApprovalRequest request) {
         events.publish(
                 session,
                 new ApprovalChanged(
@@ -222,7 +222,7 @@ public class TwoPersons {
         return handler(request.kind()).deciders().stream().anyMatch(who::has);
     }
 
-    private Decidable handler(String kind) {
+    Decidable handler(String kind) {
         return decidables.stream()
                 .filter(decidable -> decidable.kind().equals(kind))
                 .findFirst()

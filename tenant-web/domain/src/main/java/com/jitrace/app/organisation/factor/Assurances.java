@@ -76,7 +76,7 @@ public class Assurances {
     }
 
     /** Whether the password or a second factor was given lately in this session. */
-    boolean isRecent(String sessionHash) {
+    public boolean isRecent(String sessionHash) {
         return databases.control(session -> Sql.of(
                                 "SELECT COUNT(*) FROM kept_session WHERE secret_hash = ? AND GREATEST(signed_in_at, confirmed_at) >= ?",
                                 sessionHash,

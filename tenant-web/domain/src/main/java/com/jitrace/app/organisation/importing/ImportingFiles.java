@@ -71,12 +71,14 @@ public class ImportingFiles {
         return staged(files -> files.find(id)).filter(importers::isVisible);
     }
 
-    /** The person's newest upload of the last day, unless that file is committed. */
-    public Optional<StagedFile> unfinished() {
+    /** The signed-in person's last upload of each kind, if it is recent and not recorded. */
+    public List<StagedFile> unfinished() {
         return staged(files -> files.newest(unitOfWork.user().accountId(), unitOfWork.now() - REMINDED_FOR.toMillis()))
+                .stream()
                 .filter(importers::isVisible)
                 .filter(file -> staged(files -> files.committed(file, importers.of(file.kind())))
-                        .isEmpty());
+                        .isEmpty())
+                .toList();
     }
 
     public ImportOutcome look(String id, FileCheck.Window window) {

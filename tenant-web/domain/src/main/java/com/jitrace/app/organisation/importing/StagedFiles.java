@@ -59,8 +59,12 @@ record StagedFiles(Session session) {
                 : Optional.of(file);
     }
 
-    Optional<StagedFile> newest(String account, long since) {
-        return first(Sql.of("created_by = ? AND created_at > ? ORDER BY created_at DESC LIMIT 1", account, since));
+    /** The account's newest file of each kind. */
+    List<StagedFile> newest(String account, long since) {
+        Sql own = Sql.of("created_by = ? AND created_at > ?", account, since);
+        return Sql.of("SELECT DISTINCT kind FROM file_import WHERE ? ORDER BY kind", own).texts(session).stream()
+                .flatMap(kind -> first(Sql.of("? AND kind = ? ORDER BY created_at DESC LIMIT 1", own, kind)).stream())
+                .toList();
     }
 
     Table table(String id) {

@@ -2,7 +2,9 @@ package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -11,7 +13,18 @@ import java.util.stream.Collectors;
  * @param kind its subject is the text {@code letter.<kind>}
  * @param link the only one: a path of this site
  */
-public record Letter(Recipient to, String kind, String link, List<String> paragraphs) {
+public record Letter(Recipient to, String kind, String link, List<String> paragraphs, Optional<Pdf> attachment) {
+    /** An attached file. */
+    public record Pdf(String name, String base64) {
+        public static Pdf of(String name, byte[] content) {
+            return new Pdf(name, Base64.getEncoder().encodeToString(content));
+        }
+    }
+
+    public Letter(Recipient to, String kind, String link, List<String> paragraphs) {
+        this(to, kind, link, paragraphs, Optional.empty());
+    }
+
     public Letter {
         paragraphs = paragraphs.stream()
                 .map(text -> text.replaceAll("\\p{Cntrl}", " "))

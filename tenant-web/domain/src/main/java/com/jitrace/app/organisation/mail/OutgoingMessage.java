@@ -1,15 +1,18 @@
 package com.jitrace.app.organisation.mail;
 
+import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Date;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +30,25 @@ final class OutgoingMessage extends MimeMessage {
         setSubject(letter.subject(), "UTF-8");
         setSentDate(Date.from(Instant.ofEpochMilli(mail.createdAt())));
         setHeader("Auto-Submitted", "auto-generated");
-        setContent(new MimeMultipart(
+        MimeMultipart words = new MimeMultipart(
                 "alternative",
                 part(letter.plain(settings.site()), "plain"),
-                part(letter.html(settings.site()), "html")));
+                part(letter.html(settings.site()), "html"));
+        setContent(
+                letter.attachment().isPresent()
+                        ? withPdf(words, letter.attachment().get())
+                        : words);
         saveChanges();
+    }
+
+    private static MimeMultipart withPdf(MimeMultipart words, Letter.Pdf pdf) throws MessagingException {
+        MimeBodyPart body = new MimeBodyPart();
+        body.setContent(words);
+        MimeBodyPart file = new MimeBodyPart();
+        file.setDataHandler(
+                new DataHandler(new ByteArrayDataSource(Base64.getDecoder().decode(pdf.base64()), "application/pdf")));
+        file.setFileName(pdf.name());
+        return new MimeMultipart("mixed", body, file);
     }
 
     private static MimeBodyPart part(String text, String type) throws MessagingException {

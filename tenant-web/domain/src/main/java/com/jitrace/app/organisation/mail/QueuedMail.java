@@ -10,6 +10,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A letter in the queue, as a row of the control database: waiting → sent or bounced; or held for the daily letter → merged into it. */
 @Entity
@@ -27,6 +28,9 @@ public class QueuedMail {
     private static final Backoff BACKOFF = Backoff.of("PT1M", "PT4M", "PT9M", "PT16M", "PT25M", "PT30M");
     private static final int FAULT_CHARACTERS_MAX = 200;
     private static final String SEALED_AS = "letter";
+
+    /** No paragraph has a control character. */
+    private static final String BEFORE_ATTACHMENT = "\f";
 
     @Id
     private String id;
@@ -56,18 +60,26 @@ public class QueuedMail {
         this.address = letter.to().address();
         this.language = letter.to().language().stored();
         this.kind = letter.kind();
-        this.content = sealing.seal(SEALED_AS, address, letter.link() + "\n" + String.join("\n", letter.paragraphs()));
+        this.content = sealing.seal(
+                SEALED_AS,
+                address,
+                letter.link() + "\n" + String.join("\n", letter.paragraphs())
+                        + letter.attachment()
+                                .map(pdf -> BEFORE_ATTACHMENT + pdf.name() + BEFORE_ATTACHMENT + pdf.base64())
+                                .orElse(""));
         this.createdAt = now;
         this.dueAt = now;
     }
 
     Letter letter(Sealing sealing) {
-        List<String> lines = sealing.open(SEALED_AS, address, content).lines().toList();
+        String[] parts = sealing.open(SEALED_AS, address, content).split(BEFORE_ATTACHMENT, -1);
+        List<String> lines = parts[0].lines().toList();
         return new Letter(
                 new Recipient(address, Language.ofStored(language)),
                 kind,
                 lines.getFirst(),
-                lines.subList(1, lines.size()));
+                lines.subList(1, lines.size()),
+                parts.length > 1 ? Optional.of(new Letter.Pdf(parts[1], parts[2])) : Optional.empty());
     }
 
     String id() {

@@ -1,6 +1,8 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -8,7 +10,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.hibernate.Session;
 
 /** Finds an organisation's sites: those in its own database, and those that its brands listed for it. Call it outside transactions. */
 @ApplicationScoped
@@ -109,5 +114,17 @@ public class Sites {
         }
         all.sort(Comparator.comparing(Site::name, String.CASE_INSENSITIVE_ORDER));
         return all;
+    }
+
+    @Produces
+    static FeatureUse useOfSite() {
+        return new FeatureUse(Feature.SITES, "SELECT 1 FROM site");
+    }
+
+    /** The time zone of the organisation in whose database the session works. */
+    public static ZoneId zone(Session session) {
+        return ZoneId.of(Sql.of("SELECT zone FROM console_zone WHERE zone <> ''")
+                .first(session, row -> row.getString(1))
+                .orElse("UTC"));
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.passport.version;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -15,6 +17,7 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.spi.PassportField.Access;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,5 +191,15 @@ public class VersionCommitter {
             paths.get(index).add(index < split ? right : left);
         }
         return LogTree.nodeHash(left, right);
+    }
+
+    @Produces
+    static FeatureUse useOfPassportVersion() {
+        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_version");
+    }
+
+    @Produces
+    static FeatureUse useOfPassportDraft() {
+        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_draft");
     }
 }

@@ -81,4 +81,9 @@ public final class Holdings {
     public static Sql itemsOfEntry(String entry) {
         return Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry = ?", entry);
     }
+
+    /** The rows {@code ref, product_id} of a brand's own batches. */
+    public static Sql productsOfBatches() {
+        return Sql.of("SELECT ref, product_id FROM rm_batch");
+    }
 }

@@ -1,8 +1,11 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.LockModeType;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -333,5 +336,20 @@ public class ReadModel {
                 .setParameter("index", index)
                 .setMaxResults(ROWS_MAX);
         return (units.isEmpty() ? query : query.setParameterList("units", units)).list();
+    }
+
+    @Produces
+    static FeatureUse useOfOwnKey() {
+        return new FeatureUse(Feature.OWN_KEY, "SELECT 1 FROM rm_own_key");
+    }
+
+    @Produces
+    static FeatureUse useOfUnit() {
+        return new FeatureUse(Feature.UNITS, "SELECT 1 FROM rm_unit");
+    }
+
+    @Produces
+    static FeatureUse useOfShipment() {
+        return new FeatureUse(Feature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
     }
 }

@@ -63,7 +63,8 @@ class CodeAccessTest {
     void allOtherCallersAskForSingleItems() {
         assertThat(naming("RevealingCodes "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name))
-                .containsExactly("ItemProofs", "OwnableItems", "PartPassports", "PassportSubjects");
+                .containsExactly(
+                        "ItemProofs", "OwnableItems", "PartPassports", "PassportSubjects", "ShowingFirstLabel");
         assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
     }
 

@@ -64,7 +64,7 @@ class ImportingFilesTest {
         String cancelled = commitByJob(id, true).job();
         asBrand(() -> APPLICATION.the(Jobs.class).cancel(cancelled));
         APPLICATION.settle();
-        assertThat(asBrand(importing::unfinished).map(StagedFile::id)).contains(id);
+        assertThat(asBrand(importing::unfinished)).map(StagedFile::id).contains(id);
 
         assertThat(commitByJob(id, true).job())
                 .isEqualTo(commitByJob(sales(rows), true).job());
@@ -75,7 +75,7 @@ class ImportingFilesTest {
                         .state()
                         .status())
                 .isEqualTo("sold");
-        assertThat(asBrand(importing::unfinished)).isEmpty();
+        assertThat(asBrand(importing::unfinished)).map(StagedFile::id).doesNotContain(id);
     }
 
     @Test

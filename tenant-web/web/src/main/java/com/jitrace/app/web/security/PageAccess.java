@@ -105,7 +105,12 @@ public final class PageAccess {
             Map.entry("/console/supplies.xhtml", SUPPLIERS),
             Map.entry("/console/partrecords.xhtml", SUPPLIERS),
             Map.entry("/console/jobs.xhtml", EVERYONE),
-            Map.entry("/console/approvals.xhtml", GATE),
+            Map.entry("/console/tasks.xhtml", GATE),
+            Map.entry("/console/features.xhtml", BRAND),
+            Map.entry("/console/start.xhtml", BRAND),
+            Map.entry("/console/monthly.xhtml", CHANNELS),
+            Map.entry("/console/monthly-pdf", CHANNELS),
+            Map.entry("/console/zone.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/goods.xhtml", GOODS),
             Map.entry("/console/incoming.xhtml", GOODS),
             Map.entry("/console/transports.xhtml", TRACERS),
@@ -142,6 +147,15 @@ public final class PageAccess {
             Map.entry("/console/security.xhtml", LOG),
             Map.entry("/console/network.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/platform.xhtml", Set.of(Role.OPERATOR)));
+
+    /** Addresses of released versions, which live on in bookmarks, mails and stored notifications. */
+    static final Map<String, String> MOVED = Map.of(
+            "/console/approvals.xhtml",
+            "/console/tasks.xhtml",
+            "/console/tiers.xhtml",
+            "/console/partners.xhtml",
+            "/console/catalogue.xhtml",
+            "/console/products.xhtml");
 
     private PageAccess() {}
 

@@ -227,7 +227,12 @@ public class SecurityFilter implements Filter {
     private boolean turnedAway(HttpServletRequest request, HttpServletResponse response, RequestFacts asked)
             throws IOException {
         Optional<SignedIn> who = currentUser.who();
-        if (who.isEmpty()) {
+        String moved = PageAccess.MOVED.get(asked.path());
+        if (moved != null) {
+            response.setStatus(HttpServletResponse.SC_MOVED_PERMANENTLY);
+            response.setHeader(
+                    "Location", moved + (request.getQueryString() == null ? "" : "?" + request.getQueryString()));
+        } else if (who.isEmpty()) {
             askToSignIn(request, response, asked);
         } else if (!PageAccess.allows(asked.path(), who.get())) {
             Answering.answer(request, response, ExceptionResponses.notAllowed(true));

@@ -2,16 +2,20 @@ package com.jitrace.app.web.console.account;
 
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
+import com.jitrace.app.governance.customer.LicencePlan;
+import com.jitrace.app.governance.customer.PublicLicences;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.chain.adapter.http.ReadInterface;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +49,31 @@ public class ApplyPage {
     private String login = "";
     private String mail = "";
     private long codes = 10_000;
+    private List<LicencePlan> plans = List.of();
+    private final PublicLicences licences;
 
     @Inject
-    ApplyPage(Applying applying, AnonymousRateLimits rateLimits, Shell shell, ReadInterface chain) {
+    ApplyPage(
+            Applying applying,
+            AnonymousRateLimits rateLimits,
+            Shell shell,
+            ReadInterface chain,
+            PublicLicences licences) {
+        this.licences = licences;
         this.chain = chain;
         this.applying = applying;
         this.rateLimits = rateLimits;
         this.shell = shell;
+    }
+
+    @PostConstruct
+    void load() {
+        plans = licences.plans();
+        plans.stream().filter(plan -> plan.id().equals(shell.parameter("plan"))).forEach(plan -> codes = plan.codes());
+    }
+
+    public List<LicencePlan> plans() {
+        return plans;
     }
 
     public boolean isPartner() {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.QueuedMail;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Navigation;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,6 +14,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The person's mail address, and what is sent to it. */
@@ -27,9 +29,11 @@ public class MailPage {
     private final MailQueue queue;
     private final Here here;
     private final Shell shell;
+    private final Navigation navigation;
 
     @Inject
-    MailPage(ChoosingMail choosing, MailQueue queue, Here here, Shell shell) {
+    MailPage(ChoosingMail choosing, MailQueue queue, Here here, Shell shell, Navigation navigation) {
+        this.navigation = navigation;
         this.choosing = choosing;
         this.queue = queue;
         this.here = here;
@@ -49,11 +53,15 @@ public class MailPage {
     }
 
     public List<Mailbox.Topic> topics() {
-        return List.of(Mailbox.Topic.values());
+        return Stream.of(Mailbox.Topic.values())
+                .filter(topic -> topic != Mailbox.Topic.MONTHLY || navigation.allows("products"))
+                .toList();
     }
 
-    public List<Mailbox.Pace> paces() {
-        return List.of(Mailbox.Pace.values());
+    public List<Mailbox.Pace> paces(Mailbox.Topic topic) {
+        return topic == Mailbox.Topic.MONTHLY
+                ? List.of(Mailbox.Pace.AT_ONCE, Mailbox.Pace.NEVER)
+                : List.of(Mailbox.Pace.values());
     }
 
     public List<QueuedMail> undelivered() {

@@ -47,7 +47,7 @@ public class PicturesForm implements Serializable {
     }
 
     /** Uploads the chosen picture, if there is one; false when it was refused, and the page then shows the reason. */
-    boolean finish() {
+    public boolean finish() {
         Part chosen = file;
         if (chosen == null || isNothingChosen()) {
             return true;

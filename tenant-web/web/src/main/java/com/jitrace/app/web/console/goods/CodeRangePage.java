@@ -29,7 +29,6 @@ public class CodeRangePage {
 
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
-    private String format = "print";
     private boolean secret;
     private String confirmation = "";
 
@@ -49,7 +48,7 @@ public class CodeRangePage {
 
     public @Nullable String export() {
         Selection.Range wanted = range.selection();
-        String file = secret && format.equals("print") ? "csv" : format;
+        String file = secret ? "csv" : "print";
         ExportingCodes.Asking asking = exporting.ask(wanted.ref(), file, wanted.first(), wanted.last());
         return asking instanceof ExportingCodes.Asked asked
                 ? shell.go("codes?batch=" + wanted.ref(), "export.asked", asked.codes(), asked.of())
@@ -86,14 +85,6 @@ public class CodeRangePage {
 
     public PlaceForm getPlace() {
         return place;
-    }
-
-    public String getFormat() {
-        return format;
-    }
-
-    public void setFormat(@Nullable String format) {
-        this.format = format == null ? "" : format;
     }
 
     /** Whether the exported list includes the hidden codes. */

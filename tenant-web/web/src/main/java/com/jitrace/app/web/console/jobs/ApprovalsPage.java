@@ -73,7 +73,7 @@ public class ApprovalsPage {
     private @Nullable String decide(String id, boolean approve) {
         TwoPersons.Decision decision = twoPersons.decide(id, approve);
         if (decision instanceof TwoPersons.Decided) {
-            return shell.go("approvals", approve ? "approvals.is-approved" : "approvals.is-declined");
+            return shell.go("tasks", approve ? "approvals.is-approved" : "approvals.is-declined");
         } else if (decision instanceof TwoPersons.Hindered hindered) {
             return shell.refuse(shell.say(hindered.code(), hindered.arguments().toArray()));
         } else if (decision instanceof TwoPersons.AlreadyDecided already) {

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /** Puts a drawing into the address of an image, where a browser runs and loads nothing of it. */
-final class SvgAddress {
+public final class SvgAddress {
     private SvgAddress() {}
 
-    static String of(String svg) {
+    public static String of(String svg) {
         return "data:image/svg+xml;base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifications;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class HomePage {
+    private static final int TASKS_ON_OVERVIEW_MAX = 5;
+
     private final CurrentUser user;
     private final Notifications notifications;
     private final Shell shell;
@@ -55,6 +58,18 @@ public class HomePage {
         return todo;
     }
 
+    /** A brand's people have a page with all their tasks; for others the home page is that page. */
+    public List<Todo> firstTodo() {
+        return isBrand() ? todo().stream().limit(TASKS_ON_OVERVIEW_MAX).toList() : todo();
+    }
+
+    /** Without those that are done on the page of tasks itself. */
+    public List<Todo> todoElsewhere() {
+        return todo().stream()
+                .filter(one -> !one.link().equals(Menu.address("tasks")))
+                .toList();
+    }
+
     /** The signed-in user's unseen notifications. */
     public List<Todo> news() {
         return unseen().stream()
@@ -78,6 +93,6 @@ public class HomePage {
         if (upTo.matches("[0-9]{1,18}")) {
             notifications.seen(Long.parseLong(upTo));
         }
-        return "/console/home.xhtml?faces-redirect=true";
+        return FacesContext.getCurrentInstance().getViewRoot().getViewId() + "?faces-redirect=true";
     }
 }

@@ -3,11 +3,14 @@ package com.jitrace.app.web.console.layout;
 import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.web.security.PageAccess;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The entries of the navigation for a person's roles. {@link PageAccess} decides what may be opened. */
@@ -35,13 +38,67 @@ final class Menu {
             "gates",
             "connections",
             "routes",
+            "zone",
             "security",
             "account");
 
     private static final Set<String> FOR_PARTS =
             Set.of("parts", "bill", "materials", "suppliers", "receive", "aside", "assemble", "gates", "quality");
 
+    /** A brand's people get these tabs with the first use of their feature. */
+    private static final Map<String, Feature> AFTER_FIRST_USE = Map.ofEntries(
+            Map.entry("lots", Feature.LOTS),
+            Map.entry("passports", Feature.PASSPORTS),
+            Map.entry("aftersales", Feature.AFTER_SALES),
+            Map.entry("service", Feature.SERVICE_BOOK),
+            Map.entry("printing", Feature.PRINT_ORDERS),
+            Map.entry("tags", Feature.TAGS),
+            Map.entry("ownkey", Feature.OWN_KEY),
+            Map.entry("units", Feature.UNITS),
+            Map.entry("pack", Feature.UNITS),
+            Map.entry("incoming", Feature.SHIPMENTS),
+            Map.entry("trace", Feature.SHIPMENTS),
+            Map.entry("despatches", Feature.DESPATCHES),
+            Map.entry("transports", Feature.TRANSPORTS),
+            Map.entry("sites", Feature.SITES),
+            Map.entry("marks", Feature.MARKS),
+            Map.entry("recoveries", Feature.RECOVERIES),
+            Map.entry("disputes", Feature.DISPUTES),
+            Map.entry("quality", Feature.QUALITY_NOTICES),
+            Map.entry("packs", Feature.PACKS),
+            Map.entry("thresholds", Feature.THRESHOLDS),
+            Map.entry("routes", Feature.ROUTES));
+
+    /** A brand's people find these under their own name in the top bar. */
+    private static final Set<String> IN_THE_TOP_BAR = Set.of("account", "security");
+
+    /** These are offered before a brand has parts; its other pages for parts need a part number first. */
+    private static final Set<String> BEFORE_PARTS = Set.of("parts", "bill", "quality");
+
     private Menu() {}
+
+    private static boolean isOfBrand(SignedIn who) {
+        return who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
+    }
+
+    /** Whether a page that is of use has a tab yet. Work for another brand is in that brand's database, so its pages always have one. */
+    private static boolean hasTab(String page, SignedIn who, OwnTrade.Profile trade) {
+        if (!isOfBrand(who)) {
+            return true;
+        }
+        if (isForParts(page) && trade.parts()) {
+            return true;
+        }
+        Feature feature = AFTER_FIRST_USE.get(page);
+        if (feature == null) {
+            return !isForParts(page) && !IN_THE_TOP_BAR.contains(page);
+        }
+        return trade.used().contains(feature)
+                || Stream.of(Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK)
+                        .filter(who::has)
+                        .flatMap(role -> of(role).stream())
+                        .anyMatch(section -> section.pages().contains(page));
+    }
 
     static boolean isForParts(String page) {
         return FOR_PARTS.contains(page);
@@ -57,7 +114,8 @@ final class Menu {
             case "brands" -> trade.forBrands();
             case "pack" -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER) || trade.releases();
             case "partners" -> who.has(Role.BRAND_ADMIN) || trade.admits();
-            default -> trade.parts() || !brandOrShop || !isForParts(page);
+            default ->
+                trade.parts() || !brandOrShop || !isForParts(page) || (isOfBrand(who) && BEFORE_PARTS.contains(page));
         };
     }
 
@@ -65,7 +123,9 @@ final class Menu {
         return switch (role) {
             case BRAND_ADMIN, BRAND_USER ->
                 List.of(
-                        new Section("overview", "home", "home", "numbers", "flows", "approvals"),
+                        new Section("overview", "home", "home", "numbers", "flows", "monthly"),
+                        new Section(
+                                "alerts", "bell", "tasks", "alerts", "reports", "disputes", "recoveries", "quality"),
                         new Section(
                                 "products",
                                 "box",
@@ -93,7 +153,10 @@ final class Menu {
                                 "orders",
                                 "receive",
                                 "aside",
-                                "assemble"),
+                                "assemble",
+                                "trace",
+                                "marks",
+                                "recalls"),
                         new Section(
                                 "partners",
                                 "people",
@@ -102,18 +165,7 @@ final class Menu {
                                 "supplies",
                                 "partrecords",
                                 "deliveries",
-                                "questions"),
-                        new Section(
-                                "alerts",
-                                "bell",
-                                "alerts",
-                                "reports",
-                                "marks",
-                                "recalls",
-                                "quality",
-                                "recoveries",
-                                "disputes",
-                                "trace"));
+                                "questions"));
             case DISTRIBUTOR ->
                 List.of(
                         TODAY,
@@ -142,7 +194,7 @@ final class Menu {
             case CLERK ->
                 List.of(
                         new Section("till", "cam", "sell"),
-                        new Section("receive", "cam", "receive", "aside", "approvals"),
+                        new Section("receive", "cam", "receive", "aside", "tasks"),
                         new Section("assemble", "tool", "assemble", "materials"),
                         TRACE,
                         TODAY);
@@ -157,13 +209,27 @@ final class Menu {
                 List.of(
                         new Section("search", "find", "search"),
                         TRACE,
-                        new Section("reports", "say", "reports", "alerts", "flows", "quality", "suppliers"),
+                        new Section("reports", "say", "reports", "alerts", "flows", "monthly", "quality", "suppliers"),
                         new Section("log", "lock", "security"));
         };
     }
 
-    /** Each page once. Settings come last; what is too much before them goes behind "More". */
     static List<Section> of(SignedIn who, OwnTrade.Profile trade) {
+        return at("", who, trade);
+    }
+
+    /** The menu around an open page, which always has its tab. */
+    static List<Section> at(String open, SignedIn who, OwnTrade.Profile trade) {
+        return sections(who, trade, page -> page.equals(open) || hasTab(page, who, trade));
+    }
+
+    /** The pages that this person can use and that have no tab. */
+    static List<Section> withoutTabs(SignedIn who, OwnTrade.Profile trade) {
+        return sections(who, trade, page -> !hasTab(page, who, trade));
+    }
+
+    /** Each page once. Settings come last; what is too much before them goes behind "More". */
+    private static List<Section> sections(SignedIn who, OwnTrade.Profile trade, Predicate<String> wanted) {
         Set<String> placed = new HashSet<>();
         List<Section> all = new ArrayList<>();
         for (Section section : Stream.concat(
@@ -172,6 +238,7 @@ final class Menu {
             List<String> pages = section.pages().stream()
                     .filter(page -> PageAccess.allows(address(page), who)
                             && isOfUse(page, who, trade)
+                            && wanted.test(page)
                             && !placed.contains(page))
                     .toList();
             if (placed.addAll(pages)) {
@@ -192,6 +259,9 @@ final class Menu {
 
     /** The address of the page that this person sees first. */
     static String start(SignedIn who, OwnTrade.Profile trade) {
+        if (who.has(Role.BRAND_ADMIN) && !trade.forBrands() && !trade.used().contains(Feature.PRODUCTS)) {
+            return address("start");
+        }
         return address(of(who, trade).getFirst().pages().getFirst());
     }
 

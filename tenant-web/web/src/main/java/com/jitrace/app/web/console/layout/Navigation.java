@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.layout;
 import com.jitrace.app.insight.numbers.FollowingChanges;
 import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.web.manual.ManualTopics;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public class Navigation {
     /** Pages about one thing, with the list to which they belong. */
     private static final Map<String, String> BELOW = Map.ofEntries(
+            Map.entry("start", "home"),
             Map.entry("steps", "goods"),
             Map.entry("route", "routes"),
             Map.entry("captures", "routes"),
@@ -67,7 +69,8 @@ public class Navigation {
 
     private Stream<Menu.Section> sections() {
         if (sections == null) {
-            sections = Menu.of(
+            sections = Menu.at(
+                    listPage(),
                     user.required(),
                     Menu.isForParts(here.page()) ? trade.profile().withParts() : trade.profile());
         }
@@ -75,7 +78,7 @@ public class Navigation {
     }
 
     public List<MenuLink> entries() {
-        String page = BELOW.getOrDefault(here.page(), here.page());
+        String page = listPage();
         return sections()
                 .map(one -> new MenuLink(
                         one.pages().getFirst(),
@@ -94,6 +97,24 @@ public class Navigation {
                 .flatMap(List::stream)
                 .map(page -> new MenuLink(page, shell.say("nav." + page), "", page, page.equals(here.page())))
                 .toList();
+    }
+
+    private String listPage() {
+        return BELOW.getOrDefault(here.page(), here.page());
+    }
+
+    /** The pages of one entry of the menu. */
+    public record PageGroup(String label, List<String> pages) {}
+
+    public List<PageGroup> withoutTabs() {
+        return Menu.withoutTabs(user.required(), trade.profile()).stream()
+                .map(one -> new PageGroup(shell.say("menu." + one.name()), one.pages()))
+                .toList();
+    }
+
+    /** The address of this page's topic in the manual. */
+    public String manual() {
+        return ManualTopics.address(here.page());
     }
 
     /** Whether the signed-in person may open this page. */

@@ -32,7 +32,7 @@ class OpenTasks {
         List<Todo> all = new ArrayList<>();
         persons.waitingFor(who)
                 .forEach(request ->
-                        all.add(new Todo(shell.say("home.decide", shell.asked(request)), "/console/approvals.xhtml")));
+                        all.add(new Todo(shell.say("home.decide", shell.asked(request)), "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
         long unread = readsReports ? reports.waiting() : 0;
         if (unread > 0) {

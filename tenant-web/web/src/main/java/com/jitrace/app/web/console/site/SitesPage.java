@@ -11,11 +11,9 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.time.ZoneId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, changes and closes sites, and sets the time zone. */
+/** Adds, changes and closes sites. */
 @Named
 @RequestScoped
 public class SitesPage {
@@ -30,7 +28,6 @@ public class SitesPage {
     private String gln = "";
     private String link = "";
     private String partner = "";
-    private String zone = "";
     private String kind = Site.Kind.SHOP.name();
 
     @Inject
@@ -44,7 +41,6 @@ public class SitesPage {
 
     @PostConstruct
     void begin() {
-        zone = shell.zone().getId();
         for (Site site : list.chosen()) {
             name = site.name();
             kind = site.kind().name();
@@ -67,21 +63,6 @@ public class SitesPage {
         return managing.close(here.text("id"))
                 ? shell.go("sites", "sites.closed")
                 : shell.refuse(shell.say("sites.unknown"));
-    }
-
-    /** Those that are named after a place, and the present one. */
-    public List<String> zones() {
-        return ZoneId.getAvailableZoneIds().stream()
-                .filter(id -> id.matches("(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific)/.*|UTC")
-                        || id.equals(shell.zone().getId()))
-                .sorted()
-                .toList();
-    }
-
-    public @Nullable String chooseZone() {
-        return managing.chooseZone(zone)
-                ? shell.go("sites", "sites.zone-saved")
-                : shell.refuseAt("zone", shell.say("table.zone-unknown"));
     }
 
     public String getName() {
@@ -138,13 +119,5 @@ public class SitesPage {
 
     public void setPartner(@Nullable String partner) {
         this.partner = partner == null ? "" : partner;
-    }
-
-    public String getZone() {
-        return zone;
-    }
-
-    public void setZone(@Nullable String zone) {
-        this.zone = zone == null ? "" : zone;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.time.ZoneOffset;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class MenuTest {
     private static final OwnTrade.Profile ALL =
-            new OwnTrade.Profile(true, true, true, true, true, true, ZoneOffset.UTC);
+            new OwnTrade.Profile(true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
 
     private static SignedIn with(Role... roles) {
         return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
@@ -32,18 +33,18 @@ class MenuTest {
     void aBrandUserHasTheEntriesOfAnAdministratorWithoutPartners() {
         assertThat(Menu.of(with(Role.BRAND_ADMIN), ALL))
                 .extracting(Menu.Section::name)
-                .containsExactly("overview", "products", "codes", "goods", "partners", "alerts", "settings");
+                .containsExactly("overview", "alerts", "products", "codes", "goods", "partners", "settings");
         assertThat(Menu.of(with(Role.BRAND_USER), ALL))
                 .extracting(Menu.Section::name)
-                .containsExactly("overview", "products", "codes", "goods", "alerts", "settings");
+                .containsExactly("overview", "alerts", "products", "codes", "goods", "settings");
     }
 
     @Test
     void aBrandThatWorksForAnotherKeepsItsAlertsAndFindsThatWorkUnderPartners() {
         List<Menu.Section> menu = Menu.of(with(Role.BRAND_ADMIN, Role.SUPPLIER, Role.DISTRIBUTOR), ALL);
 
-        assertThat(menu).extracting(Menu.Section::name).endsWith("partners", "alerts", "settings");
-        assertThat(menu.get(4).pages()).contains("supplies", "questions");
+        assertThat(menu).extracting(Menu.Section::name).endsWith("partners", "settings");
+        assertThat(menu.get(5).pages()).contains("supplies", "questions");
         assertThat(pages(with(Role.BRAND_ADMIN))).doesNotContain("supplies", "partrecords", "deliveries", "questions");
     }
 
@@ -63,6 +64,8 @@ class MenuTest {
                     .allMatch(page -> Texts.in(Language.ENGLISH).has("nav." + page))
                     .containsAll(Arrays.stream(roles)
                             .flatMap(role -> pages(with(role)).stream())
+                            // the top bar has these for everybody
+                            .filter(page -> !Set.of("account", "security").contains(page))
                             .toList());
         }
     }
@@ -79,13 +82,36 @@ class MenuTest {
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
         assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTrade.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
-                .contains("lots", "sites", "partners", "recalls")
+                .contains("partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
         assertThat(Menu.of(
                         with(Role.CLERK),
-                        new OwnTrade.Profile(false, false, true, false, false, false, ZoneOffset.UTC)))
+                        new OwnTrade.Profile(false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
                 .doesNotContain("receive", "assemble");
+    }
+
+    @Test
+    void aNewBrandHasNineteenTabsAndFindsEachOtherPageDescribed() {
+        SignedIn admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
+        assertThat(Menu.start(admin, OwnTrade.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
+        assertThat(Menu.of(admin, OwnTrade.Profile.PLAIN))
+                .flatMap(Menu.Section::pages)
+                .hasSize(19);
+        assertThat(Menu.withoutTabs(admin, OwnTrade.Profile.PLAIN))
+                .flatMap(Menu.Section::pages)
+                .contains("lots", "parts", "tags")
+                .allMatch(page -> Texts.in(Language.ENGLISH).has("features." + page));
+    }
+
+    @Test
+    void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
+        OwnTrade.Profile withLots =
+                new OwnTrade.Profile(false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
+        assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
+                .flatMap(Menu.Section::pages)
+                .contains("lots", "tags")
+                .doesNotContain("passports");
     }
 }

@@ -1,0 +1,35 @@
+package com.jitrace.app.goods.firstlabel;
+
+import com.jitrace.app.sync.outbox.OutboxRow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far a brand has come with its first label.
+ *
+ * @param pending whether the step before is still being recorded or waits for its approval
+ * @param lastRecord of the last step, which may have been refused
+ */
+public record FirstLabel(
+        Next next,
+        boolean pending,
+        String productId,
+        String ref,
+        String printId,
+        int count,
+        Optional<OutboxRow> lastRecord) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("first_label");
+
+    public enum Next {
+        PRODUCT,
+        CODES,
+        LABELS,
+        RELEASE,
+        SCAN
+    }
+
+    boolean isReadyFor(Next step) {
+        return next == step && !pending;
+    }
+}

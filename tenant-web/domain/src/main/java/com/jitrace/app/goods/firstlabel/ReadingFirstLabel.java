@@ -1,0 +1,105 @@
+package com.jitrace.app.goods.firstlabel;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.firstlabel.FirstLabel.Next;
+import com.jitrace.app.goods.printing.PrintOrder;
+import com.jitrace.app.goods.printing.ReadingPrints;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Finds the next step from the records, so that a step which failed or was undone on another page is offered again. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class ReadingFirstLabel {
+    private record Position(Next next, boolean pending) {}
+
+    private final UnitOfWork unitOfWork;
+    private final ReadModel model;
+    private final ReadingPrints prints;
+
+    @Inject
+    ReadingFirstLabel(UnitOfWork unitOfWork, ReadModel model, ReadingPrints prints) {
+        this.unitOfWork = unitOfWork;
+        this.model = model;
+        this.prints = prints;
+    }
+
+    public FirstLabel read() {
+        FirstLabelRow row = unitOfWork.inOwnDatabase(FirstLabelRow::read);
+        Optional<PrintOrder> print = Optional.of(row.printId())
+                .filter(id -> !id.isEmpty())
+                .flatMap(prints::find)
+                .filter(ReadingFirstLabel::stands);
+        // codes that were printed outside the guide must not get a second label
+        boolean printedElsewhere = print.isEmpty()
+                && !row.ref().isEmpty()
+                && prints.ofBatch(row.ref()).stream().anyMatch(ReadingFirstLabel::stands);
+        return unitOfWork.inOwnDatabase(session -> {
+            Optional<CodeBatch> batch = Optional.ofNullable(session.find(CodeBatch.class, row.ref()))
+                    .filter(one -> one.state() != CodeBatch.State.GIVEN_UP);
+            long outboxId = row.outboxId() > 0
+                    ? row.outboxId()
+                    : batch.map(CodeBatch::outboxId).orElse(0L);
+            Optional<OutboxRow> last = Optional.ofNullable(session.find(OutboxRow.class, outboxId));
+            boolean refused =
+                    last.filter(one -> one.state() == OutboxRow.State.REFUSED).isPresent();
+            boolean open = !refused
+                    && last.filter(one -> one.state() != OutboxRow.State.FINAL).isPresent();
+            Position at = beforeCodes(session, row, batch.isPresent(), refused)
+                    .orElseGet(() ->
+                            printedElsewhere ? new Position(Next.CODES, false) : withCodes(session, row, print, open));
+            return new FirstLabel(
+                    at.next(),
+                    at.pending(),
+                    row.productId(),
+                    row.ref(),
+                    row.printId(),
+                    batch.map(CodeBatch::count).orElse(0),
+                    last);
+        });
+    }
+
+    private static boolean stands(PrintOrder order) {
+        return !order.withdrawn() && order.state() != PrintOrder.PrintState.DECLINED;
+    }
+
+    /** Empty once the codes are issued. */
+    private Optional<Position> beforeCodes(Session session, FirstLabelRow row, boolean ordered, boolean refused) {
+        Product product = session.find(Product.class, row.productId());
+        boolean recorded = model.product(session, row.productId()).isPresent();
+        if (product == null || product.isWithdrawn() || (!recorded && refused)) {
+            return Optional.of(new Position(Next.PRODUCT, false));
+        }
+        if (model.batch(session, row.ref()).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(ordered && !refused ? new Position(Next.LABELS, true) : new Position(Next.CODES, !recorded));
+    }
+
+    private Position withCodes(Session session, FirstLabelRow row, Optional<PrintOrder> print, boolean releasing) {
+        List<String> status = Run.within(model.runs(session, row.ref(), 0, 0), 0, 0).stream()
+                .map(run -> run.state().status())
+                .toList();
+        if (status.contains(ItemState.CANCELLED)) {
+            return new Position(Next.CODES, false);
+        }
+        if (print.isEmpty()) {
+            return new Position(Next.LABELS, false);
+        }
+        if (print.get().state() == PrintOrder.PrintState.WAITING) {
+            return new Position(Next.RELEASE, true);
+        }
+        return new Position(status.contains(ItemState.ISSUED) && !releasing ? Next.RELEASE : Next.SCAN, releasing);
+    }
+}

@@ -1,0 +1,121 @@
+package com.jitrace.app.insight.monthly;
+
+import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.mail.Letter;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Mails the last month's report to a brand's people. A letter is named after its month and reader, so a repeated run adds none. */
+@ApplicationScoped
+class MailingMonthlyReports implements Chore {
+    private static final Duration AFTER_MIDNIGHT = Duration.ofHours(6);
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final MonthlyReports reports;
+    private final Accounts accounts;
+    private final MailQueue mail;
+    private final Clock clock;
+
+    @Inject
+    MailingMonthlyReports(
+            Databases databases,
+            Organisations organisations,
+            MonthlyReports reports,
+            Accounts accounts,
+            MailQueue mail,
+            Clock clock) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.reports = reports;
+        this.accounts = accounts;
+        this.mail = mail;
+        this.clock = clock;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        Optional<Organisation> brand =
+                organisations.find(organisation).filter(one -> one.kind() == Organisation.Kind.BRAND);
+        if (brand.isEmpty() || !mail.isOpen()) {
+            return (session, look) -> NEVER;
+        }
+        return (session, look) -> {
+            ZoneId zone = Sites.zone(session);
+            YearMonth next = Sql.of("SELECT iso_month FROM mailed_month ORDER BY iso_month DESC LIMIT 1")
+                    .first(session, row -> YearMonth.parse(row.getString(1)).plusMonths(1))
+                    .orElseGet(() -> YearMonth.from(
+                            Instant.ofEpochMilli(brand.get().createdAt()).atZone(zone)));
+            return MonthQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
+        };
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        if (!reports.hasAllRecords(brand)) {
+            return;
+        }
+        YearMonth month = reports.thisMonth(brand).minusMonths(1);
+        Map<Language, Map<String, Recipient>> readers = new HashMap<>();
+        for (String account : accounts.having(brand, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))) {
+            Mailbox box = databases.control(session -> Mailbox.of(session, account));
+            box.recipient()
+                    .filter(to -> box.pace(Mailbox.Topic.MONTHLY) != Mailbox.Pace.NEVER)
+                    .ifPresent(to -> readers.computeIfAbsent(to.language(), first -> new HashMap<>())
+                            .put(account, to));
+        }
+        readers.forEach((language, byAccount) -> send(brand, month, Texts.in(language), byAccount));
+        databases.of(brand, session -> {
+            Sql.of("REPLACE INTO mailed_month (iso_month) VALUES (?)", month.toString())
+                    .execute(session);
+            return true;
+        });
+    }
+
+    private void send(OrganisationId brand, YearMonth month, Texts text, Map<String, Recipient> byAccount) {
+        MonthlyReport report = reports.of(brand, month, text);
+        if (report.isEmpty()) {
+            return;
+        }
+        List<String> paragraphs = List.of(
+                report.brand() + " · " + report.title(text),
+                report.summary(text),
+                report.legend(text),
+                text.say("letter.why"));
+        Letter.Pdf pdf = Letter.Pdf.of(report.fileName(), new MonthlyPdf(report, text).draw(clock));
+        byAccount.forEach((account, to) -> databases.control(session -> {
+            Letter letter = new Letter(
+                    to,
+                    Mailbox.Topic.MONTHLY.name(),
+                    "/console/monthly.xhtml?of=" + month,
+                    paragraphs,
+                    Optional.of(pdf));
+            mail.addOnce(session, Secrets.sha256("monthly " + month + " " + account), brand.value(), letter, false);
+            return true;
+        }));
+    }
+}

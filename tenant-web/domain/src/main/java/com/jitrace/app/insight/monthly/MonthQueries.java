@@ -1,0 +1,114 @@
+package com.jitrace.app.insight.monthly;
+
+import com.jitrace.app.channel.alert.AlertCounts;
+import com.jitrace.app.consumer.scananalysis.MonthChecks;
+import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
+import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.totals.MovedItems;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Reads the figures of a month and of the month before, in the caller's transaction on the brand's database. */
+final class MonthQueries {
+    /** Goods are scanned long after they leave the brand, so one month's supply would be no base for a rate. */
+    private static final int SUPPLY_MONTHS = 12;
+
+    /** By country, product id and party. */
+    record MonthSums(
+            Map<String, Scans> markets,
+            Map<String, Scans> products,
+            Map<String, PartnerTrade> partners,
+            AlertCounts alerts) {
+        Scans total() {
+            return products.values().stream().reduce(Scans.NONE, Scans::plus);
+        }
+    }
+
+    private final Session session;
+    private final YearMonth month;
+    private final List<Long> bounds;
+    private final List<MovedItems> moved;
+    private final Map<String, String> productsOfBatches;
+    private final Map<String, String> destinations;
+
+    MonthQueries(Session session, YearMonth month, ZoneId zone) {
+        this.session = session;
+        this.month = month;
+        bounds = IntStream.rangeClosed(-SUPPLY_MONTHS, 1)
+                .mapToObj(offset -> start(month.plusMonths(offset), zone))
+                .toList();
+        moved = MovedItems.between(session, bounds);
+        productsOfBatches = pairs(session, Holdings.productsOfBatches());
+        destinations = Arrivals.destinations(session);
+    }
+
+    static long start(YearMonth month, ZoneId zone) {
+        return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
+    }
+
+    static Map<String, String> pairs(Session session, Sql query) {
+        return query.list(session, row -> Map.entry(row.getString(1), row.getString(2))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** @param monthsBack 0 or 1 */
+    MonthSums sums(int monthsBack) {
+        int period = SUPPLY_MONTHS + 1 - monthsBack;
+        MonthSums sums = new MonthSums(
+                new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>(),
+                AlertCounts.between(session, bounds.get(period - 1), bounds.get(period)));
+        for (MonthChecks one : MonthChecks.byCountry(session, month.minusMonths(monthsBack))) {
+            sums.markets().put(one.name(), new Scans(one.checks(), one.items(), 0));
+        }
+        for (MonthChecks one : MonthChecks.byBatch(session, month.minusMonths(monthsBack))) {
+            sums.products()
+                    .merge(
+                            productsOfBatches.getOrDefault(one.name(), ""),
+                            new Scans(one.checks(), one.items(), 0),
+                            Scans::plus);
+        }
+        sums.alerts()
+                .openedByPartner()
+                .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
+        for (MovedItems one : moved) {
+            if (one.period() <= period && one.period() > period - SUPPLY_MONTHS) {
+                addSupply(sums, one);
+            }
+            if (one.period() == period && Set.of("ship", "sell").contains(one.act())) {
+                PartnerTrade trade = one.act().equals("ship")
+                        ? new PartnerTrade(one.items(), 0, 0)
+                        : new PartnerTrade(0, one.items(), 0);
+                sums.partners().merge(one.subject(), trade, PartnerTrade::plus);
+            }
+        }
+        return sums;
+    }
+
+    private void addSupply(MonthSums sums, MovedItems one) {
+        Scans supply = new Scans(0, 0, one.items());
+        String territory = destinations.getOrDefault(one.subject(), "");
+        // a partner of one country may record nothing; for one of several, only its receipt tells the market
+        String area = switch (one.act()) {
+            case "ship" -> territory;
+            case "receive" -> territory.isEmpty() ? one.country() : "";
+            default -> one.country();
+        };
+        if (one.act().equals("release")) {
+            sums.products().merge(one.subject(), supply, Scans::plus);
+        } else if (one.byBrand() && !area.isEmpty()) {
+            sums.markets().merge(area.substring(0, 2), supply, Scans::plus);
+        }
+    }
+}

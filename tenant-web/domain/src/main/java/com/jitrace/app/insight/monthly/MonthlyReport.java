@@ -1,0 +1,87 @@
+package com.jitrace.app.insight.monthly;
+
+import com.jitrace.app.text.Texts;
+import java.text.NumberFormat;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
+
+/**
+ * A brand's month, worded in one language. Each list has its largest line first.
+ *
+ * @param complete false while the month lasts
+ */
+public record MonthlyReport(
+        String brand,
+        YearMonth month,
+        ZoneId zone,
+        boolean complete,
+        Line<Scans> total,
+        List<Line<Scans>> markets,
+        List<Line<Scans>> products,
+        List<Line<PartnerTrade>> partners,
+        List<Line<Long>> cases) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("mailed_month");
+
+    /** Figures of the month, and of the month before. */
+    public record Line<T>(String name, T now, T before) {}
+
+    /**
+     * @param items the different items that were checked
+     * @param supplied the items released, or sent to the market, in the twelve months up to the month's end
+     */
+    public record Scans(long checks, long items, long supplied) {
+        static final Scans NONE = new Scans(0, 0, 0);
+
+        Scans plus(Scans more) {
+            return new Scans(checks + more.checks, items + more.items, supplied + more.supplied);
+        }
+
+        /** A dash when nothing was supplied. */
+        public String rate(Texts text) {
+            NumberFormat percent =
+                    NumberFormat.getPercentInstance(text.language().locale());
+            percent.setMaximumFractionDigits(2);
+            return supplied > 0 ? percent.format((double) items / supplied) : "–";
+        }
+    }
+
+    /** Items shipped to a partner, items that it sold, and new cases that name it. */
+    public record PartnerTrade(long shipped, long sold, long cases) {
+        static final PartnerTrade NONE = new PartnerTrade(0, 0, 0);
+
+        PartnerTrade plus(PartnerTrade more) {
+            return new PartnerTrade(shipped + more.shipped, sold + more.sold, cases + more.cases);
+        }
+    }
+
+    boolean isEmpty() {
+        return products.isEmpty()
+                && partners.isEmpty()
+                && cases.stream().allMatch(line -> line.now() + line.before() == 0);
+    }
+
+    public String title(Texts text) {
+        return text.say(complete ? "monthly.title" : "monthly.title-so-far", text.month(month));
+    }
+
+    public String summary(Texts text) {
+        return text.say(
+                "monthly.summary",
+                total.now().checks(),
+                total.before().checks(),
+                total.now().rate(text),
+                total.before().rate(text),
+                cases.getFirst().now(),
+                cases.getFirst().before());
+    }
+
+    public String legend(Texts text) {
+        return text.say("monthly.legend", text.month(month.minusMonths(1)), zone.getId());
+    }
+
+    public String fileName() {
+        return "report-" + month + ".pdf";
+    }
+}

@@ -1,0 +1,243 @@
+package com.jitrace.app.insight.monthly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.RaisingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.DecidingCases;
+import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.insight.monthly.MonthlyReport.Line;
+import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
+import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
+import com.jitrace.app.organisation.account.ChoosingMail;
+import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.mail.SmtpServer;
+import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestPeople;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class MonthlyReportTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestChannel CHANNEL = TestChannel.unshared("Monthly");
+    private static final OrganisationId BRAND = CHANNEL.brand().id();
+    private static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");
+    private static final YearMonth MONTH = chooseShanghai();
+    private static final Texts ENGLISH = Texts.in(Language.ENGLISH);
+
+    /** Returns the present month there. */
+    private static YearMonth chooseShanghai() {
+        CHANNEL.asBrand(() -> APPLICATION.the(ManagingSites.class).chooseZone(SHANGHAI.getId()));
+        return YearMonth.from(APPLICATION.clock().instant().atZone(SHANGHAI));
+    }
+
+    @BeforeAll
+    static void trade() {
+        CHANNEL.ship(CHANNEL.items(0, 29));
+        CHANNEL.receive(CHANNEL.items(0, 29));
+        CHANNEL.sell(CHANNEL.items(0, 3));
+        record(new SellGoods(CHANNEL.items(40, 49), TestChannel.LYON));
+        record(new CorrectRecord(record(new SellGoods(CHANNEL.items(50, 51), TestChannel.LYON)), Optional.empty()));
+        record(new CorrectRecord(
+                record(new ShipGoods(CHANNEL.items(30, 34), CHANNEL.shop().party(CHANNEL.brand()), Optional.empty())),
+                Optional.empty()));
+        // a check of a past day counts at that day's end, when the next month has begun in Shanghai
+        LocalDate eve = MONTH.atDay(1).minusDays(1);
+        APPLICATION
+                .the(StoringChecks.class)
+                .store(
+                        BRAND,
+                        List.of(
+                                check(40, eve.minusDays(1), new Addition.Reader("FR-ARA")),
+                                check(41, eve, new Addition.Reader("")),
+                                check(41, eve, new Addition.Placed("FR-ARA")),
+                                check(41, MONTH.atDay(1), new Addition.Reader("FR-IDF")),
+                                check(42, MONTH.atDay(1), new Addition.Reader("FR-IDF")),
+                                check(43, MONTH.atDay(1), new Addition.Reader(""))));
+        raise("first");
+        long second = raise("second");
+        CHANNEL.asBrand(
+                () -> APPLICATION.the(DecidingCases.class).decide(second, CaseDecision.CONFIRMED, "Seen in a shop"));
+    }
+
+    private static long record(MovementCommand command) {
+        Recorded recorded =
+                CHANNEL.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(command));
+        TestChannel.certified(recorded);
+        return ((Recorded.Waiting) recorded).outboxIds().getFirst();
+    }
+
+    private static Check check(int item, LocalDate day, Addition addition) {
+        return new Check(
+                new CheckedItem(BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemWay.UNKNOWN),
+                day.toEpochDay(),
+                addition,
+                "");
+    }
+
+    private static long raise(String subject) {
+        AlertFinding finding = new AlertFinding(
+                AlertKind.DIVERSION,
+                subject,
+                Strength.WEAK,
+                CHANNEL.shop().party(CHANNEL.brand()),
+                AlertFinding.Goods.MIXED,
+                new AlertFinding.Extent(1, 1, List.of("FR")),
+                List.of());
+        return APPLICATION
+                .the(Databases.class)
+                .of(BRAND, session -> APPLICATION.the(RaisingAlerts.class).raise(session, finding))
+                .orElseThrow()
+                .id();
+    }
+
+    private static MonthlyReport read(Role role, Texts text) {
+        return CHANNEL.brand()
+                .as(role, () -> APPLICATION.the(ReadingMonthlyReports.class).read("no month", text));
+    }
+
+    @Test
+    void aMonthOfTheBrandsOwnDaysStandsBesideTheMonthBefore() {
+        MonthlyReport report = read(Role.AUDITOR, ENGLISH);
+        assertThat(report.markets())
+                .containsExactly(
+                        new Line<>("France", new Scans(3, 2, 10), new Scans(1, 1, 0)),
+                        new Line<>("Place unknown", new Scans(1, 1, 0), Scans.NONE),
+                        new Line<>("Germany", new Scans(0, 0, 30), Scans.NONE));
+        assertThat(report.products()).containsExactly(new Line<>("Monthly", new Scans(4, 3, 60), new Scans(1, 1, 0)));
+        assertThat(report.partners())
+                .containsExactly(new Line<>(CHANNEL.shop().name(), new PartnerTrade(30, 4, 2), PartnerTrade.NONE));
+        assertThat(report.cases())
+                .contains(new Line<>("Open at the end of the month", 1L, 0L), new Line<>("Closed: Confirmed", 1L, 0L));
+        assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 5% (–). New cases: 2 (0).");
+        assertThatThrownBy(() -> read(Role.CLERK, ENGLISH)).isInstanceOf(NotAllowed.class);
+    }
+
+    @Test
+    void theReportOfALargeBrandFitsOnePage() throws IOException {
+        String name = "Crème de nuit 夜间修护面霜 ".repeat(5);
+        Scans many = new Scans(98_765_432, 87_654_321, 900_000_000);
+        PartnerTrade trade = new PartnerTrade(98_765_432, 87_654_321, 1_000);
+        List<Line<Scans>> lines = Collections.nCopies(300, new Line<>(name, many, many));
+        for (Texts text : List.of(ENGLISH, Texts.in(Language.CHINESE))) {
+            MonthlyReport report = new MonthlyReport(
+                    name,
+                    MONTH,
+                    SHANGHAI,
+                    true,
+                    lines.getFirst(),
+                    lines,
+                    lines,
+                    Collections.nCopies(50, new Line<>(name, trade, trade)),
+                    read(Role.BRAND_USER, text).cases());
+            byte[] file = new MonthlyPdf(report, text).draw(APPLICATION.clock());
+            Files.write(Path.of("target", "monthly-" + text.language().tag() + ".pdf"), file);
+            try (PDDocument pdf = Loader.loadPDF(file)) {
+                assertThat(pdf.getNumberOfPages()).isOne();
+                assertThat(new PDFTextStripper().getText(pdf))
+                        .contains("98,765,432", "9.74%", "300")
+                        .doesNotContain("monthly.");
+            }
+        }
+    }
+
+    @Test
+    void lastMonthsReportIsMailedOnceToThoseWhoWantIt() throws IOException, MessagingException {
+        colleague("yes@monthly.example");
+        APPLICATION.as(colleague("no@monthly.example"), () -> {
+            APPLICATION
+                    .the(ChoosingMail.class)
+                    .choose(Map.of(Mailbox.Topic.MONTHLY, Mailbox.Pace.NEVER), Language.ENGLISH);
+            return true;
+        });
+        MailingMonthlyReports mailing = APPLICATION.the(MailingMonthlyReports.class);
+        mailing.run(BRAND);
+        mailing.run(BRAND);
+
+        assertThat(inbox("no@monthly.example")).as("the invitation").hasSize(1);
+        assertThat(inbox("yes@monthly.example")).hasSize(2);
+        try (PDDocument pdf = Loader.loadPDF(
+                lastMail("yes@monthly.example").getBodyPart(1).getInputStream().readAllBytes())) {
+            assertThat(new PDFTextStripper().getText(pdf))
+                    .contains("Report for " + ENGLISH.month(MONTH.minusMonths(1)), "France 1 (0)");
+        }
+        Chore.Schedule schedule = mailing.schedule(BRAND);
+        long due = APPLICATION
+                .the(Databases.class)
+                .of(BRAND, session -> schedule.dueAt(session, new Chore.Look(0, false)));
+        assertThat(Instant.ofEpochMilli(due))
+                .isEqualTo(MONTH.plusMonths(1)
+                        .atDay(1)
+                        .atTime(6, 0)
+                        .atZone(SHANGHAI)
+                        .toInstant());
+    }
+
+    private static SignedIn colleague(String address) throws IOException, MessagingException {
+        CHANNEL.asBrand(() -> APPLICATION
+                .the(Team.class)
+                .invite(address, address, Set.of(Role.BRAND_USER), Recipient.read(address, Language.ENGLISH)));
+        return TestPeople.join(
+                lastMail(address).getBodyPart(0).getContent().toString().strip().replaceFirst("(?s).*=", ""));
+    }
+
+    private static List<String> inbox(String address) {
+        APPLICATION.the(SendingMail.class).round();
+        return APPLICATION.the(SmtpServer.class).to(address);
+    }
+
+    private static MimeMultipart lastMail(String address) throws IOException, MessagingException {
+        return (MimeMultipart) new MimeMessage(
+                        null, new ByteArrayInputStream(inbox(address).getLast().getBytes(StandardCharsets.UTF_8)))
+                .getContent();
+    }
+}

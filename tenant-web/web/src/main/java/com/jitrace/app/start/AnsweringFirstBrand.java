@@ -1,0 +1,84 @@
+package com.jitrace.app.start;
+
+import com.jitrace.app.governance.customer.AdmittingFirstBrand;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Set;
+
+/** Carries out the command {@code first-brand} in the name of the installation. */
+@ApplicationScoped
+class AnsweringFirstBrand {
+    private static final long FINAL_MILLIS_MAX = 60_000;
+    private static final long ASK_AGAIN_MILLIS = 100;
+
+    private final AdmittingFirstBrand admitting;
+    private final Organisations organisations;
+    private final CurrentUser user;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+    private final Clock clock;
+
+    @Inject
+    AnsweringFirstBrand(
+            AdmittingFirstBrand admitting,
+            Organisations organisations,
+            CurrentUser user,
+            Outbox outbox,
+            ChainGateway chain,
+            Clock clock) {
+        this.admitting = admitting;
+        this.organisations = organisations;
+        this.user = user;
+        this.outbox = outbox;
+        this.chain = chain;
+        this.clock = clock;
+    }
+
+    /** Returns once the chain has decided. Call it in a request context. */
+    AdmittingFirstBrand.Outcome answer(AdmittingFirstBrand.FirstBrand brand) throws InterruptedException {
+        Organisation operators = organisations.all().stream()
+                .filter(one -> one.kind() == Organisation.Kind.OPERATOR)
+                .findFirst()
+                .orElseThrow();
+        user.actAs(
+                new SignedIn(
+                        Invitations.BY_THE_INSTALLATION,
+                        operators.id().value(),
+                        "JiTrace",
+                        operators.name(),
+                        Set.of(Role.OPERATOR)),
+                WorkOrigin.ACCEPTED_JOB);
+        AdmittingFirstBrand.Outcome outcome = admitting.admit(brand);
+        return outcome instanceof AdmittingFirstBrand.Admitted admitted ? whenFinal(operators.id(), admitted) : outcome;
+    }
+
+    private AdmittingFirstBrand.Outcome whenFinal(OrganisationId operators, AdmittingFirstBrand.Admitted admitted)
+            throws InterruptedException {
+        long deadline = clock.millis() + FINAL_MILLIS_MAX;
+        while (clock.millis() < deadline) {
+            OutboxRow row = outbox.find(operators, admitted.outboxId()).orElseThrow();
+            if (row.state() == OutboxRow.State.FINAL) {
+                return admitted;
+            } else if (row.state() == OutboxRow.State.REFUSED) {
+                return new AdmittingFirstBrand.NotAdmitted(row.advice(Texts.in(Language.ENGLISH)));
+            }
+            chain.awaitBlockAfter(chain.head().height(), ASK_AGAIN_MILLIS);
+        }
+        return new AdmittingFirstBrand.NotAdmitted(
+                "The validators have not confirmed the brand yet. Check that they run, then run this command again.");
+    }
+}

@@ -1,0 +1,61 @@
+package com.jitrace.app.web.console.guide;
+
+import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.organisation.approval.ApprovingAlone;
+import com.jitrace.app.web.console.layout.Navigation;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a new brand does first, until it has done it. */
+@Named
+@RequestScoped
+public class FirstSteps {
+    /** @param name label, colleague or partner */
+    public record FirstStep(String name, boolean done, String address) {}
+
+    private @Nullable List<FirstStep> steps;
+    private final ListingProducts products;
+    private final KnownNames names;
+    private final Navigation navigation;
+    private final GuidePage guide;
+    private final ApprovingAlone alone;
+
+    @Inject
+    FirstSteps(
+            ListingProducts products, KnownNames names, Navigation navigation, GuidePage guide, ApprovingAlone alone) {
+        this.products = products;
+        this.names = names;
+        this.navigation = navigation;
+        this.guide = guide;
+        this.alone = alone;
+    }
+
+    /** None for other organisations, and when all are done. */
+    public List<FirstStep> steps() {
+        if (steps == null) {
+            List<FirstStep> all = navigation.allows("start") ? ofBrand() : List.of();
+            steps = all.stream().allMatch(FirstStep::done) ? List.of() : all;
+        }
+        return steps;
+    }
+
+    private List<FirstStep> ofBrand() {
+        // a brand that has ordered codes without the guide knows its way
+        long orders = products.orderCount();
+        boolean labelled = orders > 1 || (orders == 1 && !guide.isAt("LABELS") && !guide.isAt("RELEASE"));
+        FirstStep label = new FirstStep("label", labelled, "/console/start.xhtml");
+        return !navigation.allows("brand")
+                ? List.of(label)
+                : List.of(
+                        label,
+                        new FirstStep("colleague", !alone.isAlone(), "/console/team.xhtml"),
+                        new FirstStep(
+                                "partner",
+                                names.parties().size() > names.ownParties().size(),
+                                "/console/partners.xhtml?open=admit"));
+    }
+}

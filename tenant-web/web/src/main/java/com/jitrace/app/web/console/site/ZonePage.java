@@ -1,0 +1,54 @@
+package com.jitrace.app.web.console.site;
+
+import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sets the organisation's time zone. */
+@Named
+@RequestScoped
+public class ZonePage {
+    private String zone = "";
+    private final ManagingSites managing;
+    private final Shell shell;
+
+    @Inject
+    ZonePage(ManagingSites managing, Shell shell) {
+        this.managing = managing;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void load() {
+        zone = shell.zone().getId();
+    }
+
+    /** Those that are named after a place, and the present one. */
+    public List<String> zones() {
+        return ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.matches("(Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific)/.*|UTC")
+                        || id.equals(shell.zone().getId()))
+                .sorted()
+                .toList();
+    }
+
+    public @Nullable String save() {
+        return managing.chooseZone(zone)
+                ? shell.go("zone", "sites.zone-saved")
+                : shell.refuseAt("zone", shell.say("table.zone-unknown"));
+    }
+
+    public String getZone() {
+        return zone;
+    }
+
+    public void setZone(@Nullable String zone) {
+        this.zone = zone == null ? "" : zone.strip();
+    }
+}
