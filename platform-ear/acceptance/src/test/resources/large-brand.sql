@@ -1,4 +1,4 @@
--- 5,000 products with one order of 200 codes each, and 300 partners. Each order lies in ten groups of 20:
+-- 5,000 products with one order of 200 codes and one lot each, and 300 partners. Each order lies in ten groups of 20:
 -- one in a case with the brand, one on the way, four with partners, four sold.
 SET collation_connection = ascii_general_ci;
 CREATE TEMPORARY TABLE n AS WITH RECURSIVE t (k) AS (SELECT 0 UNION ALL SELECT k + 1 FROM t WHERE k < 249)
@@ -19,12 +19,13 @@ SELECT g.ref, g.product, b.gtin, 200, @licence, b.root, b.wrapped_key, b.outbox_
 FROM g, (SELECT * FROM code_batch ORDER BY count LIMIT 1) b WHERE k = 0;
 INSERT INTO rm_batch SELECT ref, @brand, product, @licence, 200, 1, at, 1000000 + i FROM g WHERE k = 0;
 INSERT INTO rm_unit (id, custodian, place, last_leaf) SELECT MD5(i), custodian, place, 1000000 + i FROM g WHERE k = 0;
-INSERT INTO rm_run (ref, first_index, last_index, status, custodian, addressee, place, unit)
-SELECT ref, k * 20, k * 20 + 19, status, custodian, addressee, place, IF(k = 0, MD5(i), '') FROM g;
+INSERT INTO production_lot (id, product_id, label, created_at) SELECT product, product, CONCAT('L', i), at FROM g WHERE k = 0;
+INSERT INTO rm_run (ref, first_index, last_index, status, custodian, addressee, place, unit, lot)
+SELECT ref, k * 20, k * 20 + 19, status, custodian, addressee, place, IF(k = 0, MD5(i), ''), product FROM g;
 INSERT INTO rm_event (leaf_index, part, ref, first_index, last_index, act, author, region, height, block_time)
 SELECT 1000000 + i, 0, ref, k * 20, k * 20 + 19, IF(k < 6, 'receive', 'sell'), custodian, place, 1, at FROM g;
 INSERT INTO rm_holding SELECT ref, custodian, addressee, place, status, product, 20, at, IF(k = 1, at + 172800000, 0), 0 FROM g;
 INSERT INTO rm_sale SELECT at DIV 86400000, ref, custodian, place, product, 20 FROM g WHERE k > 5;
 INSERT INTO check_day (epoch_day, product_id, place, checks) SELECT at DIV 86400000, product, place, 1 + i % 9 FROM g;
 INSERT INTO item_check_sum (ref, item_index, checks) SELECT ref, k * 20, 1 + i % 9 FROM g;
-ANALYZE TABLE product, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum;
+ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum;

@@ -2,4 +2,41 @@
 <faces-config xmlns="https://jakarta.ee/xml/ns/jakartaee" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
               xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-facesconfig_4_0.xsd" version="4.0">
   <factory><exception-handler-factory>com.jitrace.app.web.console.layout.UnavailableOnPages</exception-handler-factory></factory>
+  <application>
+    <system-event-listener>
+      <system-event-listener-class>com.jitrace.app.web.console.list.ExportListener</system-event-listener-class>
+      <system-event-class>jakarta.faces.event.PreRenderViewEvent</system-event-class>
+    </system-event-listener>
+  </application>
+  <component>
+    <component-type>jitrace.column</component-type>
+    <component-class>com.jitrace.app.web.console.list.ListColumn</component-class>
+  </component>
+  <component>
+    <component-type>jitrace.listTable</component-type>
+    <component-class>com.jitrace.app.web.console.list.ListTable</component-class>
+  </component>
+  <component>
+    <component-type>jitrace.choice</component-type>
+    <component-class>com.jitrace.app.web.console.input.ChoiceInput</component-class>
+  </component>
+  <component>
+    <component-type>jitrace.day</component-type>
+    <component-class>com.jitrace.app.web.console.input.DayInput</component-class>
+  </component>
+  <component>
+    <component-type>jitrace.region</component-type>
+    <component-class>com.jitrace.app.web.console.input.RegionInput</component-class>
+  </component>
+  <component>
+    <component-type>jitrace.upload</component-type>
+    <component-class>com.jitrace.app.web.console.input.UploadInput</component-class>
+  </component>
+  <render-kit>
+    <renderer>
+      <component-family>org.primefaces.component</component-family>
+      <renderer-type>jitrace.ListTable</renderer-type>
+      <renderer-class>com.jitrace.app.web.console.list.ListTableRenderer</renderer-class>
+    </renderer>
+  </render-kit>
 </faces-config>

@@ -1,5 +1,4 @@
-// What the console adds where scripts run: regions are proposed while somebody types, and the place can be taken from the device.
-// Every form works without this file.
+// What the console adds where scripts run: forms are sent once, previews follow the typing, and the place can be taken from the device.
 (() => {
   'use strict';
   const WAIT_MILLIS = 200;
@@ -7,30 +6,13 @@
     fetch(path, { credentials: 'same-origin', headers: { 'Accept-Language': document.documentElement.lang }, ...options })
       .then(answer => (answer.ok ? answer.json() : Promise.reject(new Error(String(answer.status)))));
 
-  document.querySelectorAll('input[data-regions]').forEach((input, index) => {
-    const list = document.createElement('datalist');
-    list.id = `regions-${index}`;
-    input.after(list);
-    input.setAttribute('list', list.id);
-    let later = 0;
+  document.querySelectorAll('input[data-regions]').forEach(input => {
     const city = input.closest('.fields')?.querySelector('input[data-city]');
     input.addEventListener('input', () => {
       // the city that was filled in belongs to the region that was filled in
       if (city && input.defaultValue && city.value === city.defaultValue) city.value = '';
-      clearTimeout(later);
-      later = setTimeout(() => propose(input, list), WAIT_MILLIS);
     });
   });
-
-  // A proposal that is late is dropped: the reader has typed on.
-  const propose = (input, list) => {
-    const typed = input.value.trim();
-    if (!typed || typed.includes('·')) return;
-    ask(`/api/v1/places/regions?text=${encodeURIComponent(typed)}`).then(found => {
-      if (input.value.trim() !== typed) return;
-      list.replaceChildren(...found.map(region => new Option('', `${region.code} · ${region.name}`)));
-    }, () => list.replaceChildren());
-  };
 
   // Who clicks twice sends once: until the next page is there, or for a moment when the answer is a file. The button shows that it is at work.
   const SENT_MILLIS = 3000;
@@ -47,13 +29,6 @@
       event.submitter?.removeAttribute('aria-busy');
     }, SENT_MILLIS);
   });
-
-  // A file that would be refused for its size is refused before it is sent: a server that stops reading is not heard.
-  document.querySelectorAll('input[type=file][data-bytes-max]').forEach(input => input.addEventListener('change', () => {
-    const large = [...input.files].some(file => file.size > Number(input.dataset.bytesMax));
-    input.setCustomValidity(large ? input.dataset.tooLarge : '');
-    input.reportValidity();
-  }));
 
   // The preview follows what is typed: links carry it, and the frame shows the state that it shows already.
   const links = document.querySelectorAll('a[data-preview]');

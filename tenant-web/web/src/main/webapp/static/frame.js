@@ -6,10 +6,13 @@
   const SEARCH_WAIT_MILLIS = 250;
   const NARROWED_FROM_CHOICES = 8;
 
+  // A field of PrimeFaces has its input inside.
+  const byId = id => document.getElementById(`${id}_input`) || document.getElementById(id);
+
   const show = dialog => {
     dialog.removeAttribute('open');
     dialog.showModal();
-    const fields = [...dialog.querySelectorAll('input, select, textarea')].filter(field => field.checkVisibility());
+    const fields = [...dialog.querySelectorAll('input, select, textarea, .ui-fileupload-choose')].filter(field => field.checkVisibility());
     (dialog.querySelector('[role=alert]') || dialog.querySelector('[autofocus]') || fields[0])?.focus();
   };
   document.querySelectorAll('dialog[open]').forEach(show);
@@ -18,19 +21,19 @@
   document.addEventListener('click', event => {
     if (!account.contains(event.target)) account.open = false;
     const link = event.target.closest('[data-opens], [data-closes], [data-field]');
-    const target = link && document.getElementById(link.dataset.opens || link.dataset.field);
+    const target = link && byId(link.dataset.opens || link.dataset.field);
     if (link?.dataset.closes) link.closest('dialog').close();
     else if (!target) return; // a dialog that is made only when it is opened comes with the link's page
     else if (link.dataset.opens) show(target);
-    else target.focus();
+    else (target.closest('.ui-fileupload-choose') || target).focus();
     event.preventDefault();
   });
 
   document.querySelectorAll('a[data-field]').forEach((fault, index) => {
-    const field = document.getElementById(fault.dataset.field);
+    const field = byId(fault.dataset.field);
     if (!field) return;
     const said = Object.assign(document.createElement('p'), { id: `fault-${index}`, className: 'error', textContent: fault.textContent });
-    field.after(said);
+    document.getElementById(fault.dataset.field).after(said);
     field.setAttribute('aria-invalid', 'true');
     field.setAttribute('aria-describedby', `${said.id} ${field.getAttribute('aria-describedby') || ''}`.trim());
     field.closest('details')?.setAttribute('open', '');
@@ -38,7 +41,7 @@
 
   // On a phone a row is a card, and each cell names its column. The reflow of PrimeFaces would leave a renewed table invisible.
   const nameColumns = () => document.querySelectorAll('.ui-datatable td:not([colspan])').forEach(cell => {
-    cell.dataset.column = cell.closest('table').rows[0].cells[cell.cellIndex].textContent.replace(/[↑↓↕]/, '');
+    cell.dataset.column = cell.closest('table').rows[0].cells[cell.cellIndex].textContent;
   });
   document.addEventListener('renewed', nameColumns);
   nameColumns();

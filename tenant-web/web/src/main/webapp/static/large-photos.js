@@ -4,7 +4,7 @@
   const SIDE_PIXELS_MAX = 2048;
   const working = new Set();
 
-  async function shrink(input, file) {
+  async function drawn(file) {
     const photo = await createImageBitmap(file);
     const scale = Math.min(1, SIDE_PIXELS_MAX / Math.max(photo.width, photo.height));
     const canvas = Object.assign(document.createElement('canvas'), {width: photo.width * scale, height: photo.height * scale});
@@ -12,9 +12,16 @@
     ink.fillRect(0, 0, canvas.width, canvas.height);
     ink.drawImage(photo, 0, 0, canvas.width, canvas.height);
     photo.close();
-    const smaller = new DataTransfer();
     const jpeg = await new Promise(done => canvas.toBlob(done, 'image/jpeg', 0.92));
-    smaller.items.add(new File([jpeg], file.name, {type: jpeg.type}));
+    return new File([jpeg], file.name, {type: jpeg.type});
+  }
+
+  // for the console's uploads
+  window.smallerPhoto = file => (file.type.startsWith('image/') && file.size > BYTES_MAX ? drawn(file).catch(() => file) : file);
+
+  async function shrink(input, file) {
+    const smaller = new DataTransfer();
+    smaller.items.add(await drawn(file));
     if (input.files[0] === file) input.files = smaller.files;
   }
 

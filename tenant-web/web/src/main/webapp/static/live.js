@@ -1,4 +1,4 @@
-// Keeps the parts of a page that are marked data-live up to date, and applies filters while they are typed.
+// Keeps the parts of a page that are marked data-live up to date, also when filters or lists change the address.
 // It asks for a short stamp, and fetches the page only when that has changed.
 (() => {
   'use strict';
@@ -9,7 +9,6 @@
   const CONTROLS = 'a, button, input, select, textarea, summary, label, tr:has([data-items])';
 
   const app = document.querySelector('.app');
-  if (!app.dataset.stamp) return;
   const [newer, paused] = document.querySelector('.newer').children;
   const transport = /[?&](transport=\w+)/.exec(app.dataset.here);
   const pulse = transport ? `/console/pulse?${transport[1]}` : '/console/pulse';
@@ -17,11 +16,19 @@
   let pointer = null;
   let attended = Date.now();
 
-  ['pointermove', 'pointerdown', 'keydown', 'scroll'].forEach(kind => document.addEventListener(kind, event => {
-    attended = Date.now();
-    if (event.pointerType) pointer = [event.clientX, event.clientY];
-  }, { passive: true }));
-  document.documentElement.addEventListener('mouseleave', () => { pointer = null; });
+  ['pointermove', 'pointerdown', 'keydown', 'scroll'].forEach(kind =>
+    document.addEventListener(
+      kind,
+      event => {
+        attended = Date.now();
+        if (event.pointerType) pointer = [event.clientX, event.clientY];
+      },
+      { passive: true },
+    ),
+  );
+  document.documentElement.addEventListener('mouseleave', () => {
+    pointer = null;
+  });
 
   // What a click would do now; the numbers inside a link may change.
   const aimedAt = () => {
@@ -31,13 +38,14 @@
     return [meant.href, meant.name, meant.value, Math.round(control.getBoundingClientRect().top)].join(' ');
   };
 
-  const inUse = part => part.contains(document.activeElement) || part.querySelector(':checked, details[open]');
+  const inUse = part => part.contains(document.activeElement) || part.querySelector(':checked:not(.tools *), details[open]');
 
   const renew = asked => {
-    waiting.forEach((fresh, name) => {
+    waiting.forEach((fetched, name) => {
       const part = document.querySelector(`[data-live="${name}"]`);
-      if (part && !same(part, fresh)) {
-        if (!asked && inUse(part)) return;
+      if (part && !same(part, fetched)) {
+        if (asked ? part.querySelector('[data-filters]:focus-within') : inUse(part)) return;
+        const fresh = fetched.cloneNode(true); // a list is a part of its own, also within another one
         const before = aimedAt();
         part.replaceWith(fresh);
         if (!asked && before && aimedAt() !== before) return fresh.replaceWith(part);
@@ -45,9 +53,13 @@
       }
       waiting.delete(name);
     });
-    newer.hidden = waiting.size === 0;
+    newer.hidden = asked || waiting.size === 0;
   };
-  const gist = part => part.textContent + [...part.querySelectorAll('a, [value]')].map(one => one.getAttribute('href') || one.value);
+  const gist = part =>
+    part.textContent +
+    [...part.querySelectorAll('a, [value]:not(.tools *), th.ui-state-active > span')].map(
+      one => one.getAttribute('href') ?? one.value ?? one.className,
+    );
   const same = (part, fresh) => gist(part) === gist(fresh);
   newer.addEventListener('click', () => renew(true));
 
@@ -61,7 +73,7 @@
     const address = app.dataset.here;
     const page = new DOMParser().parseFromString(await text(address), 'text/html');
     if (address !== app.dataset.here) return; // the filters have changed meanwhile
-    app.dataset.stamp = page.querySelector('.app').dataset.stamp;
+    app.dataset.stamp = page.querySelector('.app').dataset.stamp ?? '';
     page.querySelectorAll('[data-live]').forEach(part => waiting.set(part.dataset.live, part));
     document.querySelectorAll('[data-kept]').forEach(kept => kept.replaceWith(page.querySelector('[data-kept]').cloneNode(true)));
   };
@@ -69,23 +81,57 @@
   const ask = async () => {
     paused.hidden = Date.now() - attended < UNATTENDED_MILLIS_MAX;
     try {
-      if (paused.hidden && !document.hidden && await text(pulse) !== app.dataset.stamp) await load();
+      if (paused.hidden && !document.hidden && (await text(pulse)) !== app.dataset.stamp) await load();
       renew(false);
-    } catch (unanswered) {
+    } catch {
       paused.hidden = false;
     }
     setTimeout(ask, ASK_EVERY_MILLIS);
   };
-  setTimeout(ask, ASK_EVERY_MILLIS / 2);
+  if (app.dataset.stamp) setTimeout(ask, ASK_EVERY_MILLIS / 2);
 
-  const filters = document.querySelector('form[data-filters]');
-  let later = 0;
-  filters?.addEventListener('input', event => {
-    clearTimeout(later);
-    later = setTimeout(() => {
-      app.dataset.here = `${filters.action}?${new URLSearchParams([...new FormData(filters)].filter(([, value]) => value))}`;
-      history.replaceState(null, '', app.dataset.here);
-      load().then(() => renew(true), () => filters.submit());
-    }, event.target.type === 'search' ? FILTER_WAIT_MILLIS : 0);
+  const renewWithFocus = () => {
+    const focused = document.activeElement;
+    renew(true);
+    const again = !focused.isConnected && document.getElementById(focused.id);
+    if (!again) return;
+    again.closest('details')?.setAttribute('open', '');
+    (again.matches('.ui-state-disabled') ? again.parentElement.querySelector('.ui-state-active') : again).focus();
+    if (again.closest('.ui-paginator') && !document.activeElement.matches(':focus-visible')) again.closest('.list').scrollIntoView();
+  };
+
+  let shownQuery = location.search;
+  const change = (parameters, remember) => {
+    const address = new URL(app.dataset.here, location.href);
+    Object.entries(parameters).forEach(([name, value]) =>
+      value ? address.searchParams.set(name, value) : address.searchParams.delete(name),
+    );
+    app.dataset.here = address.pathname + address.search;
+    history[remember ? 'pushState' : 'replaceState'](null, '', app.dataset.here);
+    shownQuery = location.search;
+    // The page itself says why it cannot be fetched, unless the user is leaving it.
+    load().then(renewWithFocus, () => leaving || location.assign(app.dataset.here));
+  };
+  let leaving = false;
+  addEventListener('beforeunload', () => {
+    leaving = true;
   });
+  document.addEventListener('address', event => change(event.detail, true));
+  addEventListener('popstate', () => location.search === shownQuery || location.reload());
+
+  // data-filters names the parameter with the page number, which begins anew.
+  let later = 0;
+  const filter = event => {
+    const form = event.target.closest('form[data-filters]');
+    if (!form) return;
+    event.preventDefault();
+    clearTimeout(later);
+    const values = [...form.elements].map(field => [field.name, field.matches('[type=checkbox]:not(:checked)') ? '' : field.value]);
+    later = setTimeout(
+      () => change({ ...Object.fromEntries(values), [form.dataset.filters]: '' }),
+      event.target.type === 'search' ? FILTER_WAIT_MILLIS : 0,
+    );
+  };
+  document.addEventListener('input', filter);
+  document.addEventListener('submit', filter);
 })();

@@ -93,6 +93,7 @@ class LimitsInTheManualTest {
                 "docs/protect/consumer-page.md; | unread reports of an organisation | {consumer.report.Reporting.NEW_MAX} |",
                 "docs/integrate/connectors.md; routes of an organisation | {exchange.route.SavingRoutes.ROUTES_MAX} |",
                 "docs/integrate/connectors.md; between runs | 1 to {exchange.route.RouteFormCheck.MINUTES_MAX} |",
+                "docs/guide/console.md; Up to {insight.export.ExportingLists.ROWS_AT_ONCE_MAX} rows download at once. Up to {insight.export.ExportingLists.ROWS_MAX} rows",
                 "docs/integrate/connectors.md; {exchange.route.intake.FileIntake.MEBIBYTES_MAX} MiB, {exchange.route.intake.FileIntake.DOCUMENTS_MAX} documents",
                 "docs/integrate/connectors.md; items in an order | {exchange.route.order.ShopOrder.ITEMS_MAX} |",
                 "docs/integrate/connectors.md; errors in a receipt | {exchange.route.DocumentOutcome.FAULTS_MAX} |",

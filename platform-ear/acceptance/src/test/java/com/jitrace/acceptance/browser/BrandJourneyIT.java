@@ -78,6 +78,11 @@ class BrandJourneyIT {
     }
 
     @Test
+    void aListIsSortedPagedExportedAndWorkedInBulkByKeyboard() {
+        new ListWalk(office).walk();
+    }
+
+    @Test
     void aLotIsShippedSoldAndRecalled() {
         new LotWalk(office).walk();
     }

@@ -51,7 +51,8 @@ final class CasesWalk {
         assertThat(page.getByTestId("rank").first()).containsText(site.partnerName());
         assertThat(page.getByTestId("flow").filter(new Locator.FilterOptions().setHasText("Lombardy")))
                 .containsText("Items: 10");
-        assertThat(brand.click("by-flows").download("export")).contains("DE-HH,\"Lombardy, Italy\",IT-25,10,0");
+        assertThat(brand.click("by-flows").download("sums.csv"))
+                .contains("\"Hamburg, Germany\",\"Lombardy, Italy\",10,0");
         office.brandAt("numbers").click("often-checked");
         assertThat(page.getByTestId("item-checks")).containsText("12 times, from 3 regions");
     }

@@ -17,6 +17,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -157,7 +158,11 @@ final class Desk implements AutoCloseable {
     }
 
     Desk fill(String id, String text) {
-        inSight(page.getByTestId(id)).fill(text);
+        Locator field = inSight(page.getByTestId(id));
+        field.fill(text);
+        if (id.endsWith("region")) {
+            field.blur(); // or its suggestions may cover what is clicked next
+        }
         return this;
     }
 
@@ -170,14 +175,33 @@ final class Desk implements AutoCloseable {
     }
 
     Desk choose(String id, String value) {
-        inSight(page.getByTestId(id)).selectOption(value);
+        Locator field = inSight(page.getByTestId(id));
+        if (field.getAttribute("role") == null) {
+            field.selectOption(value);
+        } else if (value.isEmpty()) {
+            field.clear();
+        } else {
+            suggestion(field, value).click();
+        }
         return this;
     }
 
-    /** Selects an option by its visible label. */
+    /** Selects an option by its visible label; where the field suggests, some words of it are enough. */
     Desk chooseLabel(String id, String label) {
-        inSight(page.getByTestId(id)).selectOption(new com.microsoft.playwright.options.SelectOption().setLabel(label));
+        Locator field = inSight(page.getByTestId(id));
+        if (field.getAttribute("role") == null) {
+            field.selectOption(new SelectOption().setLabel(label));
+        } else {
+            suggestion(field, label).click();
+        }
         return this;
+    }
+
+    /** Types into a field that suggests, and returns its first suggestion. */
+    Locator suggestion(Locator field, String typed) {
+        assertThat(field).hasAttribute("aria-autocomplete", "list");
+        field.fill(typed);
+        return page.locator(".ui-autocomplete-item:visible").first();
     }
 
     Desk upload(String id, String name, String csv) {
@@ -185,7 +209,12 @@ final class Desk implements AutoCloseable {
     }
 
     Desk upload(String id, FilePayload file) {
-        inSight(page.getByTestId(id)).setInputFiles(file);
+        Locator field = inSight(page.getByTestId(id));
+        Locator idle = page.locator("[data-upload]:not([data-upload=sending])")
+                .filter(new Locator.FilterOptions().setHas(field));
+        idle.waitFor();
+        field.setInputFiles(file);
+        idle.waitFor();
         return this;
     }
 
@@ -226,7 +255,7 @@ final class Desk implements AutoCloseable {
 
     String download(String id) {
         Download download =
-                page.waitForDownload(() -> page.getByTestId(id).first().click());
+                page.waitForDownload(() -> inSight(page.getByTestId(id).first()).click());
         try {
             return Files.readString(download.path());
         } catch (IOException e) {

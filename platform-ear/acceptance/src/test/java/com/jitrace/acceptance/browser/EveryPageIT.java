@@ -181,6 +181,7 @@ class EveryPageIT {
                         lookWithDialogs(page, String.join("-", role, kind, language, theme));
                     }
                 }
+                faults.addAll(ListWalk.exportFaults(page));
                 reached.add(URI.create(page.url()).getPath().replace("/console/", ""));
                 attributes(page, FURTHER, "href").forEach(open::add);
             }

@@ -70,12 +70,10 @@ final class FormRefusalsWalk {
                 .click("add-file")
                 .isRefused("This file is cut off: upload it again.");
         assertThat(brand.page().getByTestId("new-file-title")).hasValue("A film");
-        Locator file = brand.page().getByTestId("new-file");
-        file.evaluate("chosen => { chosen.dataset.bytesMax = 100; }");
-        file.setInputFiles(halfAFilm);
-        assertThat(file.evaluate("chosen => chosen.validationMessage"))
-                .asString()
-                .contains("This file is larger than 50 MB.");
+        Locator status = brand.page().locator("[id$=new-file_status]");
+        status.evaluate("line => { line.dataset.bytesMax = 100; }");
+        brand.upload("new-file", halfAFilm);
+        assertThat(status).containsText("This file is larger than 50 MB.");
     }
 
     private void orderCodes() {

@@ -122,7 +122,7 @@ record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<Str
                 .chooseLabel("column-2", "Not used")
                 .click("import-commit")
                 .click("import-commit");
-        assertThat(desk.page().getByTestId("import-receipt").innerText()).contains("1 product is on its way");
+        assertThat(desk.page().getByTestId("import-receipt").innerText()).contains("1 product is being recorded");
         assertThat(Makers.row(brand.get("/api/v1/products"), "name", "Spätlese").toString())
                 .contains(site.gtin(5))
                 .doesNotContain("intern");

@@ -8,6 +8,8 @@ import com.google.gson.JsonParser;
 import com.jitrace.acceptance.DemoSite;
 import com.jitrace.rules.ReferenceWork;
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +18,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,7 +29,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +44,10 @@ class LargeBrandIT {
     private static final int VISITS = 21;
 
     private static final double LIST_TIMES_MAX = 2;
+    private static final double ARRANGED_TIMES_MAX = 3;
+    private static final double EXPORT_MILLIS_MAX = 300_000;
+    private static final int EXPORTED_ROWS = 100_000;
+    private static final String FORMULA = "=1+1 Wine";
     private static final double OVERVIEW_TIMES_MAX = 4.5;
 
     /** Each page with words that it must show. */
@@ -43,13 +56,13 @@ class LargeBrandIT {
             numbers.xhtml | Hamburg, Germany
             numbers.xhtml?tab=product&page=100 | 4,951–5,000 of
             numbers.xhtml?tab=partner&days=365 | 1–50 of 30
-            goods.xhtml | 1–50 of more than 10,000
-            goods.xhtml?page=200 | 9,951–10,000 of more than
-            goods.xhtml?sort=most&page=200 | 9,951–10,000 of more than
-            goods.xhtml?sort=oldest&state=late&page=40 | On the way, late
+            goods.xhtml | 1–50 of 30,0
+            goods.xhtml?page=200 | 9,951–10,000 of 30,0
+            goods.xhtml?sort=-items&page=200 | 9,951–10,000 of 30,0
+            goods.xhtml?sort=since&state=late&page=40 | On the way, late
             goods.xhtml?q=Wine+49&place=DE | Wine 49
-            goods.xhtml?q=wine&page=200 | 9,951–10,000 of more than
-            goods.xhtml?state=sold&page=200 | 9,951–10,000 of more than
+            goods.xhtml?q=wine&page=200 | 9,951–10,000 of 30,0
+            goods.xhtml?state=sold&page=200 | 9,951–10,000 of 20,0
             units.xhtml?page=100 | 4,951–5,000 of 5,000
             incoming.xhtml | Nothing is on the way to you
             products.xhtml | 1–50 of 5,00
@@ -60,6 +73,25 @@ class LargeBrandIT {
             recalls.xhtml | in force
             search.xhtml?q=wine+12 | Wine 1200
             pulse | /""";
+
+    /** Further first pages, orders and filters. */
+    private static final String ARRANGED = """
+            goods.xhtml?sort=-product | Wine 4999
+            goods.xhtml?sort=-holder | Partner 298
+            products.xhtml?sort=-product | Wine 4999
+            products.xhtml?sort=-inMarket | 1–50 of 5,00
+            products.xhtml?sort=-checks | 1–50 of 5,00
+            codes.xhtml?sort=-product | Wine 4999
+            codes.xhtml?q=Wine+49 | 1–50 of 100
+            lots.xhtml | 1–50 of 5,00
+            lots.xhtml?sort=-unsold | 1–50 of 5,00
+            lots.xhtml?q=Wine+49 | 1–50 of 100
+            units.xhtml?sort=-state | 1–50 of 5,000
+            units.xhtml?q=12345678 | Nothing fits
+            partners.xhtml?sort=-partner | Partner 299
+            partners.xhtml?q=partner+29 | Partner 299
+            numbers.xhtml?tab=product&sort=-name | Wine 4999
+            numbers.xhtml?tab=product&q=4999 | Wine 4999""";
 
     @Test
     void everyListAnswersInTimeAndNoListOfTheInterfaceIsCutInSilence() throws IOException, SQLException {
@@ -72,10 +104,9 @@ class LargeBrandIT {
                     .getAsJsonObject()
                     .getAsJsonArray("stock")
                     .size();
-            fill(
-                    site,
-                    brand.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
-                            .id(OrganisationClient.Kind.PRODUCT));
+            String product = brand.first(OrganisationClient.Kind.PRODUCT, "/api/v1/products", "id")
+                    .id(OrganisationClient.Kind.PRODUCT);
+            fill(site, product, "/large-brand.sql");
             String cookies;
             try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
                 desk.shown("large-overview")
@@ -91,7 +122,14 @@ class LargeBrandIT {
                             "/api/v1/stock?offset=4000",
                             lists -> lists.getAsJsonObject().getAsJsonArray("stock")))
                     .isEqualTo(stock + 1_000);
-            measure(site, cookies);
+            Map<String, Long> medians = measure(site, cookies);
+            fill(site, product, "/large-export.sql");
+            try (Desk desk = Desk.signIn(site, browser, "brand-admin")) {
+                exportGoods(desk);
+            }
+            Assertions.assertAll(medians.entrySet().stream()
+                    .map(page -> () -> ReferenceWork.atMost(
+                            page.getKey(), page.getValue().doubleValue(), timesMax(page.getKey()))));
         }
     }
 
@@ -105,10 +143,10 @@ class LargeBrandIT {
     }
 
     /** The pages take turns, so that the warming of the server and the noise of the machine meet them alike. */
-    private static void measure(DemoSite site, String cookies) throws IOException {
+    private static Map<String, Long> measure(DemoSite site, String cookies) throws IOException {
         Map<String, List<Long>> times = new LinkedHashMap<>();
         for (int visit = 0; visit < VISITS; visit++) {
-            for (String line : PAGES.lines().toList()) {
+            for (String line : (PAGES + "\n" + ARRANGED).lines().toList()) {
                 String[] page = line.split(" \\| ");
                 long begun = System.nanoTime();
                 String shown = site.send(HttpRequest.newBuilder(URI.create(site.url() + "/console/" + page[0]))
@@ -120,19 +158,59 @@ class LargeBrandIT {
             }
         }
 
+        Map<String, Long> medians = new LinkedHashMap<>();
         times.forEach((page, millis) -> {
             long median = millis.stream().sorted().toList().get(VISITS / 2);
             System.out.println(
                     "large brand: " + page + ": median " + median + " ms, slowest " + Collections.max(millis));
-            ReferenceWork.atMost(
-                    page, (double) median, page.matches("(home|numbers).*") ? OVERVIEW_TIMES_MAX : LIST_TIMES_MAX);
+            medians.put(page, median);
         });
+        return medians;
     }
 
-    private static void fill(DemoSite site, String product) throws IOException, SQLException {
+    private static double timesMax(String page) {
+        if (page.matches("(home|numbers).*")) {
+            return OVERVIEW_TIMES_MAX;
+        }
+        return ARRANGED.contains(page + " |") ? ARRANGED_TIMES_MAX : LIST_TIMES_MAX;
+    }
+
+    private static void exportGoods(Desk desk) throws IOException {
+        List<String> lines = Files.readAllLines(exported(desk, "goods.csv"));
+        assertThat(lines).hasSize(EXPORTED_ROWS + 1);
+        assertThat(Set.copyOf(lines).size()).as("different lines").isEqualTo(lines.size());
+        assertThat(lines.stream().filter(line -> line.startsWith("'" + FORMULA + ",")))
+                .hasSize(20);
+        try (ZipFile book = new ZipFile(exported(desk, "goods.xlsx").toFile())) {
+            String sheet = new String(
+                    book.getInputStream(book.getEntry("xl/worksheets/sheet1.xml"))
+                            .readAllBytes(),
+                    StandardCharsets.UTF_8);
+            assertThat(Stream.of("<row ", ">" + FORMULA + "</t>", "<f>")
+                            .map(part -> Pattern.compile(part, Pattern.LITERAL)
+                                    .matcher(sheet)
+                                    .results()
+                                    .count()))
+                    .containsExactly(EXPORTED_ROWS + 1L, 20L, 0L);
+        }
+    }
+
+    private static Path exported(Desk desk, String file) {
+        Page page = DeskSteps.go(desk, "goods?q=wine").page();
+        assertThat(page.getByTestId("page-of").innerText()).isEqualTo("1–50 of 100,000");
+        long begun = System.nanoTime();
+        desk.click(file).isTold("The export of 100,000 rows has started");
+        page.mouse().move(0, 0);
+        Locator link = page.locator("a[download='" + file + "']");
+        link.waitFor(new Locator.WaitForOptions().setTimeout(EXPORT_MILLIS_MAX));
+        System.out.println("large brand: " + file + " after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
+        return page.waitForDownload(link::click).path();
+    }
+
+    private static void fill(DemoSite site, String product, String script) throws IOException, SQLException {
         try (Connection connection = site.databaseWithProduct(product);
                 Statement statement = connection.createStatement();
-                InputStream file = Objects.requireNonNull(LargeBrandIT.class.getResourceAsStream("/large-brand.sql"))) {
+                InputStream file = Objects.requireNonNull(LargeBrandIT.class.getResourceAsStream(script))) {
             for (String step : new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .strip()
                     .split(";")) {

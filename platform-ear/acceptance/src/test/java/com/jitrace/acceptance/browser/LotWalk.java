@@ -73,6 +73,7 @@ final class LotWalk {
     private void receive(BrandOffice.Goods goods, String pallet) {
         Desk shop = office.partnerAt("incoming");
         Page page = shop.page();
+        assertThat(row(shop, pallet).getByTestId("goods-lot")).containsText(LOT);
         shop.click(row(shop, pallet).getByTestId("row"))
                 .fill("rows-goods-region", "")
                 .click("rows-receive")
@@ -85,6 +86,7 @@ final class LotWalk {
         shop.fill("any-code", goods.link(7)).page().keyboard().press("Enter");
         assertThat(page.getByTestId("item-number")).hasText(goods.batch() + " 8");
         assertThat(page.getByTestId("item-state")).hasText("in stock");
+        assertThat(page.getByTestId("item-lot")).hasText(LOT);
     }
 
     /** The first code has a wrong character, and the last sale lies outside the distributor's regions. */

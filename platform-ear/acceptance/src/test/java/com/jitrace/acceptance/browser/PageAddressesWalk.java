@@ -76,7 +76,9 @@ record PageAddressesWalk(SharedSite site) {
     }
 
     void askWithMangledParameters() throws IOException {
-        String mangled = Stream.of("id draft batch code q product with place state days sort page scanned".split(" "))
+        String mangled = Stream.of(
+                        "id draft batch code q product with place state days sort page scanned columns files.q export"
+                                .split(" "))
                 .map(name -> name + "=" + URLEncoder.encode("酒\"><zz>'?%", StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         Map<String, String> session = signIn("brand-admin");

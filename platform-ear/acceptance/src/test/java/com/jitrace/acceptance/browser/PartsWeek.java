@@ -103,7 +103,7 @@ final class PartsWeek {
                 .upload("new-file", new FilePayload("manual.pdf", "application/pdf", Uploads.document("Manual")))
                 .click("add-file")
                 .click("save-product")
-                .isTold("on its way");
+                .isTold("being recorded");
         admin.page().navigate(site.url() + "/console/bill.xhtml?product=" + brake);
         admin.choose("bill-part", seal)
                 .fill("bill-quantity", "2")

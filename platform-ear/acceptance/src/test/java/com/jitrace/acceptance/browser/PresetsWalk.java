@@ -102,7 +102,7 @@ final class PresetsWalk implements AutoCloseable {
                         .fill("product-gtin", gtin)
                         .fill("product-name", name)
                         .click("save-product")
-                        .isTold("on its way"));
+                        .isTold("being recorded"));
         settled(brand);
         specify("Cell", "LOT", "Cellmaker", "Battery");
         specify("Battery", "PIECE", "Packbuilder", "Bike");
@@ -287,7 +287,7 @@ final class PresetsWalk implements AutoCloseable {
         brand.chooseLabel("partner", "Garage")
                 .choose("preset", "WORKSHOP")
                 .click("authorise")
-                .isTold("on its way");
+                .isTold("being recorded");
         workshop.follow("Answer the offer")
                 .shown("presets-offer")
                 .click("accept")
@@ -337,10 +337,13 @@ final class PresetsWalk implements AutoCloseable {
     }
 
     private static String option(Desk desk, String list, String words) {
-        return desk.page()
-                .getByTestId(list)
-                .locator("option:has-text('" + words + "')")
-                .getAttribute("value");
+        Locator field = desk.inSight(desk.page().getByTestId(list));
+        if (field.getAttribute("role") == null) {
+            return field.locator("option:has-text('" + words + "')").getAttribute("value");
+        }
+        String value = desk.suggestion(field, words).getAttribute("data-item-value");
+        field.clear();
+        return value;
     }
 
     /** To a page that does not ask for changes every second. */

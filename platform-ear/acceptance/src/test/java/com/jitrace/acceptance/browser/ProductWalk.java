@@ -39,7 +39,7 @@ final class ProductWalk {
                     .click("take-file")
                     .click("import-commit")
                     .page()
-                    .getByText("1 product is on its way")
+                    .getByText("1 product is being recorded")
                     .waitFor();
             describe(office.brandAt("product"));
             String item = Makers.released(site, office.program, office.productId(NUMBER), 1)
@@ -73,7 +73,7 @@ final class ProductWalk {
         brand.fill("vendor-region", "Hamburg")
                 .fill("vendor-city", "Hamburg")
                 .click("save-product")
-                .isTold("the new version is on its way to the chain");
+                .isTold("the new version is being recorded");
         office.program.settle();
     }
 

@@ -82,7 +82,7 @@ final class ShaftSupplyWalk {
         desk.fill("record-pieces", "1")
                 .upload("record-paper", new FilePayload("certificate.pdf", "application/pdf", certificate))
                 .click("register")
-                .isTold("is on its way to the chain");
+                .isTold("is being recorded");
         String hash = Makers.records(supplier, batch, 0)
                 .get(0)
                 .getAsJsonObject()

@@ -37,7 +37,7 @@ public final class TeaWalk implements AutoCloseable {
                 .fill("product-name", name)
                 .fill("attribute-tea.garden", "Wuyi")
                 .click("save-product")
-                .isTold("on its way to the chain");
+                .isTold("being recorded");
     }
 
     public void waitsUntilTheProductIsFinal(String id) {

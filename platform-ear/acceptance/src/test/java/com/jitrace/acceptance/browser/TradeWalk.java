@@ -56,12 +56,12 @@ final class TradeWalk {
                 .tick("sell")
                 .tick("Germany")
                 .click("authorise")
-                .isTold("on its way to the chain");
+                .isTold("being recorded");
         office.program.settle();
         page.reload();
         brand.click(page.getByLabel("Revoke: " + name));
         brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
-        brand.fill("typed", name).click("revoke").isTold("The revocation is on its way");
+        brand.fill("typed", name).click("revoke").isTold("The revocation is being recorded");
     }
 
     private void openAShop(Desk shop) {

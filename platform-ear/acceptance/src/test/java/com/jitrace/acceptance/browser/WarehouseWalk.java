@@ -54,7 +54,7 @@ final class WarehouseWalk {
         page.context().setGeolocation(new Geolocation(53.551, 9.993));
         brand.fill("goods-region", "").page().getByTestId("goods-region").pressSequentially("bavar");
         // the first question also loads the list of places
-        assertThat(page.locator("datalist option[value='DE-BY · Bavaria, Germany']"))
+        assertThat(page.locator(".ui-autocomplete-item[data-item-value='DE-BY · Bavaria, Germany']"))
                 .hasCount(1, new LocatorAssertions.HasCountOptions().setTimeout(PLACES_READ_MILLIS_MAX));
         brand.fill("city", "").click("here");
         assertThat(page.getByTestId("goods-region")).hasValue("DE-HH · Hamburg, Germany");
@@ -114,6 +114,8 @@ final class WarehouseWalk {
             assertThat(page.getByTestId("row")).hasCount(1);
             tabTo(page, "row").type(" \n");
             tabTo(page, "rows-to").type("Nord");
+            page.locator(".ui-autocomplete-item:visible").waitFor();
+            page.keyboard().press("Enter");
             tabTo(page, "rows-ship").press("Enter");
             desk.isTold("20 items are recorded as shipped");
             office.program.settle();

@@ -61,7 +61,7 @@ final class Winery implements AutoCloseable {
                 .click("add-picture");
         mei.fill("signs", "A mountain is embossed on the glass")
                 .click("save-product")
-                .isTold("the new version is on its way to the chain");
+                .isTold("the new version is being recorded");
     }
 
     private static byte[] picture() throws IOException {
@@ -73,8 +73,8 @@ final class Winery implements AutoCloseable {
     /** Orders codes; the list for the printer needs the approval of a second user. */
     void ordersCodes() {
         mei.open("goods").untilFinal("submission").open("codes");
-        mei.inSight(mei.page().getByTestId("product"))
-                .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));
+        mei.inSight(mei.page().getByTestId("product")).press("ArrowDown");
+        mei.page().locator(".ui-autocomplete-item").first().click();
         mei.fill("count", String.valueOf(CODES)).click("order").untilFinal("batch-state");
         batch = mei.page().getByTestId("batch").first().innerText();
         mei.openOrder(batch).click("export-ask").isTold("another administrator");

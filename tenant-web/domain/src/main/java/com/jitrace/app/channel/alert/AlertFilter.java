@@ -27,10 +27,9 @@ public record AlertFilter(
         STRONGEST(Stream.of(AlertKind.values())
                 .map(kind -> " WHEN '" + kind + "' THEN " + kind.likelyHarm())
                 .collect(Collectors.joining("", "a.strength DESC, CASE a.kind", " END DESC, a.times DESC, a.id DESC"))),
-        NEWEST("a.changed_at DESC, a.id DESC"),
-        OLDEST("a.changed_at, a.id");
+        NEWEST("a.changed_at DESC, a.id DESC");
 
-        private final String columns;
+        final String columns;
 
         Order(String columns) {
             this.columns = columns;

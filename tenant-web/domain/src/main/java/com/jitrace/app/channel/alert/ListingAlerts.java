@@ -2,7 +2,9 @@ package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,14 +35,21 @@ public class ListingAlerts {
         this.unitOfWork = unitOfWork;
     }
 
-    /** @param number from 1 */
-    public ListPage<Alert> page(AlertFilter filter, int number) {
-        Sql condition = filter.condition(unitOfWork.user().accountId());
-        return unitOfWork.inOwnDatabase(session -> ListPage.read(
-                session,
-                Sql.of("alert a WHERE ?", condition),
-                number,
-                limit -> new Alerts(session).where(Sql.of("? ? ?", condition, filter.orderBy(), limit))));
+    public ListRows<Alert> page(AlertFilter filter, ListQuery query) {
+        SqlList list = new SqlList(
+                        "a.id",
+                        Sql.of(
+                                "alert a WHERE ?",
+                                filter.condition(unitOfWork.user().accountId())),
+                        filter.order().columns)
+                .sortable("what", "a.kind")
+                .sortable("product", "(SELECT name FROM product WHERE id = a.product_id)")
+                .sortable("signs", "a.strength")
+                .sortable("changed", "a.changed_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids ->
+                        unitOfWork.inOwnDatabase(session -> new Alerts(session).where(SqlList.inOrder("a.id", ids))));
     }
 
     /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */

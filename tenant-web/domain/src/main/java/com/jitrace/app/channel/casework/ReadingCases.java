@@ -12,7 +12,8 @@ import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,8 +57,10 @@ public class ReadingCases {
     }
 
     /** A page of the case's reports. */
-    public Optional<ListPage<ProblemReport>> page(long id, int number) {
-        return of(id, facts -> new StoredReports(facts.session()).page(facts.reports(), number));
+    public Optional<ListRows<ProblemReport>> page(long id, ListQuery query) {
+        return of(id, facts -> new StoredReports(facts.session()).listed(facts.reports(), query))
+                .map(found ->
+                        found.load(ids -> unitOfWork.inOwnDatabase(session -> new StoredReports(session).load(ids))));
     }
 
     /** The case's reports after the first {@code offset}, newest first. */

@@ -4,6 +4,9 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -38,8 +41,20 @@ public class RunningCampaigns {
         return TimeZones.day(unitOfWork.now(), "");
     }
 
-    public long count() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM campaign")::number);
+    public ListRows<Campaign> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("campaign WHERE ?", SqlList.containing(query.text(), "title")),
+                        "created_at DESC, id")
+                .sortable("title", "title")
+                .sortable("when", "first_day")
+                .sortable("given", "given")
+                .sortable("unused", "unused");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> unitOfWork.inOwnDatabase(
+                        session -> Sql.of("SELECT * FROM campaign WHERE ?", SqlList.inOrder("id", ids))
+                                .list(session, Campaign.class)));
     }
 
     /** One page of them, newest first. */

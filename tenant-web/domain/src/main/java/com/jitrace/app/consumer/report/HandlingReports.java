@@ -6,8 +6,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -56,9 +58,11 @@ public class HandlingReports {
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
-    public ListPage<ProblemReport> page(ReportFilter filter, int number) {
-        return databases.of(
-                user.required().organisation(), session -> new StoredReports(session).page(filter.condition(), number));
+    public ListRows<ProblemReport> page(ReportFilter filter, ListQuery query) {
+        OrganisationId own = user.required().organisation();
+        return databases
+                .of(own, session -> new StoredReports(session).listed(filter.condition(), query))
+                .load(ids -> databases.of(own, session -> new StoredReports(session).load(ids)));
     }
 
     /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */

@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Comparator;
 import java.util.List;
@@ -14,16 +16,15 @@ public record StoredReports(Session session) {
     }
 
     /** Unread reports come first here. */
-    public ListPage<ProblemReport> page(Sql condition, int number) {
-        return ListPage.read(
-                session,
-                Sql.of("problem_report r WHERE ?", condition),
-                number,
-                limit -> load(Sql.of(
-                                "SELECT r.id FROM problem_report r WHERE ? ORDER BY r.status <> 'NEW', r.reported_at DESC, r.id ?",
-                                condition,
-                                limit)
-                        .texts(session)));
+    public ListRows<String> listed(Sql condition, ListQuery query) {
+        SqlList list = new SqlList(
+                        "r.id",
+                        Sql.of("problem_report r WHERE ?", condition),
+                        "r.status <> 'NEW', r.reported_at DESC, r.id")
+                .sortable("what", "r.kind")
+                .sortable("when", "r.reported_at")
+                .sortable("state", "r.status");
+        return list.keys(session, query);
     }
 
     /** The ids of those that are not closed. */
@@ -67,7 +68,7 @@ public record StoredReports(Session session) {
                 .texts(session);
     }
 
-    private List<ProblemReport> load(List<String> ids) {
+    public List<ProblemReport> load(List<String> ids) {
         return ids.isEmpty()
                 ? List.of()
                 : session

@@ -6,6 +6,9 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -134,5 +137,23 @@ public class ManagingRoutes {
 
     private <T> T asAdministrator(Function<Session, T> work) {
         return unitOfWork.inDatabaseOf(team.leader().organisation(), work);
+    }
+
+    public ListRows<RouteReceipt> receipts(String routeId, boolean failedOnly, ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of(
+                                "route_receipt WHERE ?",
+                                Sql.of(
+                                                "route_id = ? AND ?",
+                                                Sql.ascii(routeId),
+                                                SqlList.containing(query.text(), "name"))
+                                        .andIf(failedOnly, "state = 'FAILED'")),
+                        "changed_at DESC, id DESC")
+                .sortable("document", "name")
+                .sortable("state", "state")
+                .sortable("when", "changed_at");
+        return asAdministrator(session -> list.keys(session, query))
+                .load(ids -> asAdministrator(session -> new ReceiptRows(session).where(SqlList.inOrder("id", ids))));
     }
 }

@@ -15,12 +15,15 @@ record ReceiptRows(Session session) {
     }
 
     List<RouteReceipt> list(Sql condition, int offset) {
-        return Sql.of(
-                        "SELECT * FROM route_receipt WHERE ? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
-                        condition,
-                        ManagingRoutes.RECEIPTS_LISTED_MAX,
-                        offset)
-                .list(session, ReceiptRows::read);
+        return where(Sql.of(
+                "? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
+                condition,
+                ManagingRoutes.RECEIPTS_LISTED_MAX,
+                offset));
+    }
+
+    List<RouteReceipt> where(Sql conditionAndOrder) {
+        return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder).list(session, ReceiptRows::read);
     }
 
     void queue(String id) {

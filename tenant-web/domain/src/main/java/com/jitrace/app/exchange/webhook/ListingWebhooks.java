@@ -3,7 +3,11 @@ package com.jitrace.app.exchange.webhook;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,10 +58,22 @@ public class ListingWebhooks {
 
     /** Newest first. */
     public List<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, int offset) {
-        List<LoggedMessage.State> states =
-                state.map(one -> List.of(one)).orElseGet(() -> List.of(LoggedMessage.State.values()));
+
         return databases.of(
                 team.leader().organisation(),
-                session -> new MessageRows(session, Sql.ascii(id)).log(states, offset, MESSAGES_MAX));
+                session -> new MessageRows(session, Sql.ascii(id)).log(states(state), offset, MESSAGES_MAX));
+    }
+
+    public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
+        OrganisationId own = team.leader().organisation();
+        return databases
+                .of(own, session -> new MessageRows(session, Sql.ascii(id)).numbers(states(state), query))
+                .load(numbers -> databases.of(
+                        own,
+                        session -> new MessageRows(session, Sql.ascii(id)).logged(SqlList.inOrder("number", numbers))));
+    }
+
+    private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {
+        return only.map(one -> List.of(one)).orElseGet(() -> List.of(LoggedMessage.State.values()));
     }
 }

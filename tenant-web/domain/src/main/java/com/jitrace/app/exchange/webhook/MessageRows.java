@@ -1,5 +1,8 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +90,34 @@ record MessageRows(Session session, String webhook) {
 
     /** Newest first. */
     List<LoggedMessage> log(List<LoggedMessage.State> states, int offset, int rowsMax) {
+        return logged(Sql.of("? ORDER BY number DESC LIMIT ? OFFSET ?", inStates(states), rowsMax, offset));
+    }
+
+    private Sql inStates(List<LoggedMessage.State> states) {
         return Sql.of(
-                        "SELECT number, id, type, state, created_at, due_at FROM webhook_message WHERE webhook_id = ? AND state IN (?) ORDER BY number DESC LIMIT ? OFFSET ?",
-                        webhook,
-                        states.stream().map(Enum::name).toList(),
-                        rowsMax,
-                        offset)
+                "webhook_id = ? AND state IN (?)",
+                webhook,
+                states.stream().map(Enum::name).toList());
+    }
+
+    ListRows<String> numbers(List<LoggedMessage.State> states, ListQuery query) {
+        SqlList list = new SqlList(
+                        "number",
+                        Sql.of(
+                                "webhook_message WHERE ? AND ?",
+                                inStates(states),
+                                SqlList.containing(query.text(), "type, id")),
+                        "number DESC")
+                .sortable("what", "type")
+                .sortable("state", "state")
+                .sortable("when", "number");
+        return list.keys(session, query);
+    }
+
+    List<LoggedMessage> logged(Sql conditionAndOrder) {
+        return Sql.of(
+                        "SELECT number, id, type, state, created_at, due_at FROM webhook_message WHERE ?",
+                        conditionAndOrder)
                 .list(
                         session,
                         row -> new LoggedMessage(

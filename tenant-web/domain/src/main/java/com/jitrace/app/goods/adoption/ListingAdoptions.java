@@ -6,6 +6,9 @@ import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.store.AdoptionRows;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -35,12 +38,19 @@ public class ListingAdoptions {
 
     /** Newest first. */
     public List<ListedAdoption> list(int offset) {
+        return where(Sql.of(
+                "state IN ('INDEXING', 'SENT') ORDER BY created_at DESC, ref LIMIT ? OFFSET ?", ROWS_MAX, offset));
+    }
+
+    public ListRows<ListedAdoption> page(ListQuery query) {
+        return unitOfWork
+                .inOwnDatabase(session -> new AdoptionRows(session).listed(query))
+                .load(refs -> where(SqlList.inOrder("ref", refs)));
+    }
+
+    private List<ListedAdoption> where(Sql condition) {
         return unitOfWork.inOwnDatabase(session -> new AdoptionRows(session)
-                        .where(Sql.of(
-                                "state IN ('INDEXING', 'SENT') ORDER BY created_at DESC, ref LIMIT ? OFFSET ?",
-                                ROWS_MAX,
-                                offset))
-                        .stream()
+                .where(condition).stream()
                         .map(one -> new ListedAdoption(
                                 one,
                                 catalogue

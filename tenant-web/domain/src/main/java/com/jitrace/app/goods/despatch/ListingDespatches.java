@@ -2,6 +2,9 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,5 +48,19 @@ public class ListingDespatches {
 
     public Optional<Despatch> find(String id) {
         return unitOfWork.inOwnDatabase(session -> new DespatchRows(session).find(id));
+    }
+
+    public ListRows<Despatch> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("despatch WHERE ?", SqlList.containing(query.text(), "number, orders")),
+                        "differs DESC, changed_at DESC, id DESC")
+                .sortable("despatch", "number")
+                .sortable("order", "orders")
+                .sortable("when", "created_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> unitOfWork.inOwnDatabase(
+                        session -> new DespatchRows(session).where(SqlList.inOrder("id", ids))));
     }
 }

@@ -6,6 +6,9 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -75,14 +78,24 @@ public class DatingLots {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<LotRow> list(String text, int offset, int rowsMax) {
-        String items = "(SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r WHERE r.lot = l.id";
-        Sql query = Sql.of(
-                "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, " + items + "), "
-                        + items
-                        + " AND r.status = 'released'), l.attributes FROM ? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
+        return rows(Sql.of(
+                "? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
                 source(text),
                 Math.min(rowsMax, ROWS_MAX),
-                offset);
+                offset));
+    }
+
+    private static Sql items(String condition) {
+        return Sql.of("(SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r WHERE r.lot = l.id AND " + condition
+                + ")");
+    }
+
+    private List<LotRow> rows(Sql source) {
+        Sql query = Sql.of(
+                "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ?, ?, l.attributes FROM ?",
+                items("TRUE"),
+                items("r.status = 'released'"),
+                source);
         return unitOfWork.inOwnDatabase(session -> query.list(
                 session,
                 row -> new LotRow(
@@ -97,8 +110,20 @@ public class DatingLots {
                         StoredValues.read(row.getString(11)))));
     }
 
-    public long count(String text) {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM ?", source(text))::number);
+    public ListRows<LotRow> page(ListQuery query) {
+        SqlList list = new SqlList("l.id", source(query.text()), "l.created_at DESC, l.id")
+                .sortable("lot", "l.label")
+                .sortable("product", "p.name")
+                .sortable("made", "l.made_on")
+                .sortable("expires", "l.expires_on")
+                .sortable("bestBefore", "l.best_before")
+                .sortable("items", items("TRUE"))
+                .sortable("unsold", items("r.status = 'released'"));
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> rows(Sql.of(
+                        "production_lot l JOIN product p ON p.id = l.product_id WHERE ?",
+                        SqlList.inOrder("l.id", ids))));
     }
 
     private static Sql source(String text) {

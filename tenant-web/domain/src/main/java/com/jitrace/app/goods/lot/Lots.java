@@ -19,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,5 +162,13 @@ public class Lots {
     @Produces
     static FeatureUse useOfProductionLot() {
         return new FeatureUse(Feature.LOTS, "SELECT 1 FROM production_lot");
+    }
+
+    /** The printed labels of these lots by their ids. */
+    public static Map<String, String> labels(Session session, Collection<String> ids) {
+        return Sql.of("SELECT id, label FROM production_lot WHERE id IN (?)", ids)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

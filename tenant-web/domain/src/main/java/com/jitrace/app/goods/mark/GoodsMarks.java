@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.mark;
 
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
@@ -70,10 +69,6 @@ public record GoodsMarks(Session session) {
         return where(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')"));
     }
 
-    ListPage<MarkedGoods> page(int number) {
-        return ListPage.read(session, Sql.of("goods_mark"), number, this::newestFirst);
-    }
-
     /** Those in force come first. */
     List<MarkedGoods> newestFirst(Sql limit) {
         return where(Sql.of("TRUE ORDER BY lifted_at > 0, id DESC ?", limit));
@@ -83,7 +78,7 @@ public record GoodsMarks(Session session) {
         return where(Sql.of("id = ?", id)).stream().findFirst();
     }
 
-    private List<MarkedGoods> where(Sql condition) {
+    List<MarkedGoods> where(Sql condition) {
         return Sql.of(
                         "SELECT m.*, (SELECT COALESCE(SUM(last_index - first_index + 1), 0) FROM goods_mark_item WHERE mark_id = m.id) AS items"
                                 + " FROM goods_mark m WHERE ?",

@@ -9,7 +9,9 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -125,9 +127,18 @@ public class MarkingGoods {
         });
     }
 
-    /** @param number from 1 */
-    public ListPage<MarkedGoods> page(int number) {
-        return unitOfWork.inOwnDatabase(session -> new GoodsMarks(session).page(number));
+    public ListRows<MarkedGoods> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("goods_mark WHERE ?", SqlList.containing(query.text(), "title, words, who")),
+                        "lifted_at > 0, id DESC")
+                .sortable("goods", "title")
+                .sortable("state", "mark")
+                .sortable("when", "marked_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids ->
+                        unitOfWork.inOwnDatabase(session -> new GoodsMarks(session).where(SqlList.inOrder("id", ids))));
     }
 
     public List<MarkedGoods> list(int offset, int rowsMax) {

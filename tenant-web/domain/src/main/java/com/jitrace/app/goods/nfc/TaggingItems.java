@@ -15,6 +15,9 @@ import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -89,11 +92,14 @@ public class TaggingItems implements Decidable {
     /** Newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<TagRange> list(int offset, int rowsMax) {
+        return ranges(Sql.of("TRUE ORDER BY created_at DESC, id LIMIT ? OFFSET ?", rowsMax, offset));
+    }
+
+    private List<TagRange> ranges(Sql condition) {
         Sql ranges = Sql.of(
                 "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
-                        + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') FROM tag_range r ORDER BY created_at DESC, id LIMIT ? OFFSET ?",
-                rowsMax,
-                offset);
+                        + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') FROM tag_range r WHERE ?",
+                condition);
         return unitOfWork.inOwnDatabase(session -> ranges.list(
                 session,
                 row -> new TagRange(
@@ -105,8 +111,17 @@ public class TaggingItems implements Decidable {
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public long count() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM tag_range")::number);
+    public ListRows<TagRange> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("tag_range WHERE ?", SqlList.containing(query.text(), "ref")),
+                        "created_at DESC, id")
+                .sortable("what", "ref")
+                .sortable("when", "created_at")
+                .sortable("state", "withdrawn_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> ranges(SqlList.inOrder("id", ids)));
     }
 
     /**

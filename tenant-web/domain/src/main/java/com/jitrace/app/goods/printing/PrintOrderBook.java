@@ -3,6 +3,9 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The print orders that the signed-in user can reach: a brand's own, and the approved ones that name the organisation as printer while its partnership lasts. */
 @ApplicationScoped
@@ -41,14 +45,30 @@ class PrintOrderBook {
 
     /** Newest first. */
     List<PrintOrder> list(Sql condition, int offset, int rowsMax) {
-        return partnerships.lasting(user().organisation()).stream()
-                .filter(this::actsAs)
-                .flatMap(party -> listed(party, condition, (long) offset + rowsMax).stream())
-                .sorted(Comparator.comparingLong(Listed::orderedAt).reversed().thenComparing(Listed::id))
+        return newestFirst(condition, (long) offset + rowsMax)
                 .skip(offset)
                 .limit(rowsMax)
-                .map(one -> at(one.brand(), rows -> rows.get(one.id())))
+                .map(this::order)
                 .toList();
+    }
+
+    ListRows<PrintOrder> page(ListQuery query) {
+        return ListRows.byTime(
+                        newestFirst(SqlList.containing(query.text(), "ref, lot"), Long.MAX_VALUE)
+                                .toList(),
+                        query)
+                .map(this::order);
+    }
+
+    private PrintOrder order(Listed listed) {
+        return at(listed.brand(), rows -> rows.get(listed.id()));
+    }
+
+    private Stream<Listed> newestFirst(Sql condition, long rowsPerBrandMax) {
+        return partnerships.lasting(user().organisation()).stream()
+                .filter(this::actsAs)
+                .flatMap(party -> listed(party, condition, rowsPerBrandMax).stream())
+                .sorted(Comparator.comparingLong(Listed::orderedAt).reversed().thenComparing(Listed::id));
     }
 
     private boolean actsAs(Party party) {

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -89,5 +91,9 @@ public class ReadingPrints {
                             unused.count(),
                             report.wasted().without(cancelled).without(unused));
                 }));
+    }
+
+    public ListRows<PrintOrder> page(ListQuery query) {
+        return book.page(query);
     }
 }

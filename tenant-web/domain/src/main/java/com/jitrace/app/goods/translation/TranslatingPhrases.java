@@ -2,6 +2,9 @@ package com.jitrace.app.goods.translation;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -21,8 +24,16 @@ public class TranslatingPhrases {
         this.unitOfWork = unitOfWork;
     }
 
-    public long count() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM brand_phrase")::number);
+    public ListRows<BrandPhrase> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "original_hash, language",
+                        Sql.of("brand_phrase WHERE ?", SqlList.containing(query.text(), "original, translation")),
+                        "LEFT(original, 100), original_hash, language")
+                .sortable("original", "LEFT(original, 100)")
+                .sortable("language", "language")
+                .sortable("translation", "LEFT(translation, 100)");
+        return unitOfWork.inOwnDatabase(session -> list.read(
+                session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, BrandPhrase.class)));
     }
 
     /** One page of them, by their originals. */

@@ -3,6 +3,9 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -103,5 +106,10 @@ public class ListingTransports {
                                 session -> new TransportRows(session)
                                         .items(one.transport().id())))))
                 .toList();
+    }
+
+    public ListRows<VisibleTransport> page(ListQuery query) {
+        return access.page(
+                SqlList.containing(query.text(), "tracking_number, sender_name, receiver_name, forwarder_name"), query);
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.transport;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -44,16 +46,61 @@ public class TransportAccess {
     /** The newest ones that meet the condition, of all brands. */
     List<VisibleTransport> where(Sql condition, int rowsMax) {
         List<Party> own = ownParties();
+        return brands(own)
+                .flatMap(brand -> in(brand, own, condition, rowsMax))
+                .sorted(Comparator.comparingLong(one -> -one.transport().createdAt()))
+                .limit(rowsMax)
+                .toList();
+    }
+
+    private record Listed(String id, long createdAt) {}
+
+    ListRows<VisibleTransport> page(Sql condition, ListQuery query) {
+        List<Party> own = ownParties();
+        List<String> newestFirst = brands(own)
+                .flatMap(brand -> unitOfWork
+                        .readDatabaseOf(
+                                brand,
+                                session -> Sql.of(
+                                                "SELECT id, created_at FROM transport WHERE ?",
+                                                visible(brand, own, condition))
+                                        .list(session, Listed.class))
+                        .stream())
+                .sorted(Comparator.comparingLong(Listed::createdAt)
+                        .thenComparing(Listed::id)
+                        .reversed())
+                .map(Listed::id)
+                .toList();
+        return ListRows.byTime(newestFirst, query)
+                .load(ids -> where(Sql.of("id IN (?)", ids), ids.size()).stream()
+                        .sorted(Comparator.comparingInt(
+                                one -> ids.indexOf(one.transport().id())))
+                        .toList());
+    }
+
+    private Stream<OrganisationId> brands(List<Party> own) {
         List<String> carriedFor = unitOfWork.inControlDatabase(Sql.of(
                 "SELECT DISTINCT brand_id FROM transport_brand WHERE forwarder IN (?)",
                 own.stream().map(Party::id).toList())::texts);
         return Stream.concat(
                         own.stream().map(Party::tenant), carriedFor.stream().map(OrganisationId::new))
-                .distinct()
-                .flatMap(brand -> in(brand, own, condition, rowsMax))
-                .sorted(Comparator.comparingLong(one -> -one.transport().createdAt()))
-                .limit(rowsMax)
-                .toList();
+                .distinct();
+    }
+
+    private static String partyAt(OrganisationId brand, List<Party> own) {
+        return own.stream()
+                .filter(one -> one.tenant().equals(brand))
+                .map(Party::id)
+                .findFirst()
+                .orElse("");
+    }
+
+    private Sql visible(OrganisationId brand, List<Party> own, Sql condition) {
+        return condition.andIf(
+                !brand.equals(unitOfWork.user().organisation()),
+                "? IN (sender, receiver) OR forwarder IN (?)",
+                partyAt(brand, own),
+                own.stream().map(Party::id).toList());
     }
 
     List<Party> ownParties() {
@@ -62,16 +109,8 @@ public class TransportAccess {
 
     private Stream<VisibleTransport> in(OrganisationId brand, List<Party> own, Sql condition, int rowsMax) {
         boolean isBrand = brand.equals(unitOfWork.user().organisation());
-        String party = own.stream()
-                .filter(one -> one.tenant().equals(brand))
-                .map(Party::id)
-                .findFirst()
-                .orElse("");
-        Sql visible = condition.andIf(
-                !isBrand,
-                "? IN (sender, receiver) OR forwarder IN (?)",
-                party,
-                own.stream().map(Party::id).toList());
+        String party = partyAt(brand, own);
+        Sql visible = visible(brand, own, condition);
         return unitOfWork
                 .readDatabaseOf(
                         brand,

@@ -3,6 +3,9 @@ package com.jitrace.app.insight.industry;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Translated;
@@ -10,11 +13,13 @@ import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Lists what packs have found in the signed-in brand's steps. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class ListingFindings {
+    private static final String NEWEST_FIRST = "leaf_index DESC, pack DESC, code DESC";
     public static final int ROWS_MAX = 200;
 
     /**
@@ -38,10 +43,16 @@ public class ListingFindings {
 
     /** Newest first. */
     public List<StoredFinding> list(int offset, int rowsMax) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT pack, severity, code, text_en, text_zh, goods, items, author, found_at FROM pack_finding ORDER BY leaf_index DESC, pack DESC, code DESC LIMIT ? OFFSET ?",
+        return unitOfWork.inOwnDatabase(session -> rows(
+                session,
+                Sql.of(
+                        "pack_finding ORDER BY " + NEWEST_FIRST + " LIMIT ? OFFSET ?",
                         Math.min(rowsMax, ROWS_MAX),
-                        offset)
+                        offset)));
+    }
+
+    private static List<StoredFinding> rows(Session session, Sql source) {
+        return Sql.of("SELECT pack, severity, code, text_en, text_zh, goods, items, author, found_at FROM ?", source)
                 .list(
                         session,
                         row -> new StoredFinding(
@@ -53,10 +64,18 @@ public class ListingFindings {
                                 row.getString(6),
                                 row.getLong(7),
                                 row.getString(8),
-                                row.getLong(9))));
+                                row.getLong(9)));
     }
 
-    public long count() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM pack_finding")::number);
+    public ListRows<StoredFinding> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "leaf_index, pack, code",
+                        Sql.of("pack_finding WHERE ?", SqlList.containing(query.text(), "text_en, text_zh, goods")),
+                        NEWEST_FIRST)
+                .sortable("severity", "severity")
+                .sortable("goods", "goods")
+                .sortable("items", "items")
+                .sortable("when", "found_at");
+        return unitOfWork.inOwnDatabase(session -> list.read(session, query, rest -> rows(session, rest)));
     }
 }

@@ -5,6 +5,9 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -14,10 +17,12 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -28,19 +33,7 @@ import org.hibernate.Session;
 public class ListingGoods {
     private static final String KEY = "ref, custodian, addressee, place, status";
 
-    /** The orders of the list; each has an index. */
-    public enum Sorting {
-        NEWEST("since", " DESC"),
-        OLDEST("since", ""),
-        MOST("items", " DESC"),
-        FEWEST("items", "");
-
-        private final String columns;
-
-        Sorting(String column, String direction) {
-            columns = (column + ", " + KEY).replace(",", direction + ",") + direction;
-        }
-    }
+    private static final String NEWEST_FIRST = ("since, " + KEY).replace(",", " DESC,") + " DESC";
 
     private final Databases databases;
     private final KnownNames names;
@@ -55,7 +48,43 @@ public class ListingGoods {
         this.clock = clock;
     }
 
-    public ListPage<GoodsRow> page(GoodsFilter filter, Sorting sorting, int number) {
+    public ListRows<GoodsRow> list(GoodsFilter filter, ListQuery query) {
+        Sql movable = movable();
+        SqlList list = new SqlList(KEY, Sql.of("rm_holding WHERE ?", condition(filter)), NEWEST_FIRST)
+                .sortable("items", "items")
+                .sortable("since", "since")
+                .sortable("batch", "ref")
+                .sortable(
+                        "product",
+                        Sql.of("(SELECT LEFT(name, 60) FROM product WHERE id = product_id)"),
+                        Sql.of("FIELD(ref, ?)", query.sort().equals("product") ? batchesOfOthersByName() : List.of()))
+                .sortable(
+                        "holder",
+                        Sql.of(
+                                "FIELD(CAST(custodian AS BINARY), ?)",
+                                query.sort().equals("holder") ? byName(names.parties(), name -> name) : List.of()));
+        return databases.of(
+                user.required().organisation(),
+                session -> list.read(session, query, rest -> rows(session, movable, rest)));
+    }
+
+    /** The names of their products are in the brands' databases. */
+    private List<String> batchesOfOthersByName() {
+        List<String> refs = databases.of(
+                user.required().organisation(),
+                Sql.of("SELECT DISTINCT ref FROM rm_holding WHERE product_id = '' AND ?", names.followed())::texts);
+        return byName(names.products(refs), KnownNames.BatchProduct::name);
+    }
+
+    private static <T> List<String> byName(Map<String, T> things, Function<T, String> name) {
+        return things.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.comparing(name, String.CASE_INSENSITIVE_ORDER)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Newest first, for programs; it counts only the first rows. */
+    public ListPage<GoodsRow> page(GoodsFilter filter, int number) {
         Sql source = Sql.of("rm_holding WHERE ?", condition(filter));
         Sql movable = movable();
         return databases.of(
@@ -64,8 +93,7 @@ public class ListingGoods {
                         session,
                         source,
                         number,
-                        limit ->
-                                rows(session, movable, Sql.of("? ORDER BY " + sorting.columns + " ?", source, limit))));
+                        limit -> rows(session, movable, Sql.of("? ORDER BY " + NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
@@ -203,7 +231,7 @@ public class ListingGoods {
                                 row.getBoolean(11)));
     }
 
-    private static GoodsGroup group(ResultSet row) throws SQLException {
+    static GoodsGroup group(ResultSet row) throws SQLException {
         return new GoodsGroup(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
     }
 }

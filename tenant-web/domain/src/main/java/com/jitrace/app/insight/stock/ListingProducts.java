@@ -5,8 +5,10 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,20 +51,30 @@ public class ListingProducts {
         this.clock = clock;
     }
 
-    /** @param text part of a name, GTIN or SKU, or "" */
-    public ListPage<ProductRow> products(String text, int number) {
+    /** The text is a part of a name, GTIN or SKU. */
+    public ListRows<ProductRow> products(ListQuery query) {
+        String text = query.text();
         Sql source = Sql.of(
                 "product p WHERE ?",
                 Sql.of("p.withdrawn = 0")
                         .andIf(!text.isEmpty(), "? OR p.sku LIKE ?", KnownNames.named(text), Sql.containing(text)));
-        return read(session -> ListPage.read(
-                session,
-                source,
-                number,
-                limit -> rows(
-                        session,
-                        Sql.of("SELECT p.id FROM ? ORDER BY p.name, p.id ?", source, limit)
-                                .texts(session))));
+        String items = "(SELECT SUM(items) FROM rm_holding WHERE product_id = p.id";
+        SqlList list = new SqlList("p.id", source, "p.name, p.id")
+                .sortable("product", "p.name")
+                .sortable("gtin", "p.gtin")
+                .sortable("sku", "p.sku")
+                .sortable("count", items + ")")
+                .sortable("inMarket", items + " AND status = 'released')")
+                .sortable(
+                        "checks",
+                        Sql.of(
+                                "(SELECT SUM(checks) FROM check_day WHERE product_id = p.id AND epoch_day > ?)",
+                                lastUncountedDay()));
+        return read(session -> list.keys(session, query)).load(ids -> read(session -> rows(session, ids)));
+    }
+
+    private long lastUncountedDay() {
+        return Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS;
     }
 
     private List<ProductRow> rows(Session session, List<String> ids) {
@@ -74,7 +86,7 @@ public class ListingProducts {
         Map<String, Long> checks = Sql.of(
                         "SELECT product_id, SUM(checks) FROM check_day WHERE product_id IN (?) AND epoch_day > ? GROUP BY product_id",
                         ids,
-                        Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS)
+                        lastUncountedDay())
                 .sums(session);
         return session.findMultiple(Product.class, ids).stream()
                 .map(one -> new ProductRow(
@@ -99,17 +111,15 @@ public class ListingProducts {
         return read(Sql.of("SELECT COUNT(*) FROM code_batch")::number);
     }
 
-    /** The orders that fit a text and a product's id, which may be ""; newest first. */
-    public ListPage<CodeBatch> orders(String text, String product, int number) {
-        Sql source = KnownNames.orders(text, product);
-        return read(session -> ListPage.read(
-                session,
-                source,
-                number,
-                limit -> session.findMultiple(
-                        CodeBatch.class,
-                        Sql.of("SELECT b.ref FROM ? ORDER BY b.ordered_at DESC, b.ref ?", source, limit)
-                                .texts(session))));
+    /** The orders of a product, or of all for ""; newest first. */
+    public ListRows<CodeBatch> orders(String product, ListQuery query) {
+        SqlList list = new SqlList("b.ref", KnownNames.orders(query.text(), product), "b.ordered_at DESC, b.ref")
+                .sortable("product", "p.name")
+                .sortable("batch", "b.ref")
+                .sortable("when", "b.ordered_at")
+                .sortable("count", "b.count");
+        return read(session -> list.keys(session, query))
+                .load(ids -> read(session -> session.findMultiple(CodeBatch.class, ids)));
     }
 
     /** Every order that is on the chain, newest first. */

@@ -1,10 +1,14 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,8 +42,9 @@ public class ListingUnits {
         this.user = user;
     }
 
-    /** @param text part of the number on the label, or "" */
-    public ListPage<UnitRow> page(String text, int number) {
+    /** The text is a part of the number on the label. */
+    public ListRows<UnitRow> page(ListQuery query) {
+        String text = Sscc.read(query.text()).map(Sscc::value).orElse(query.text());
         Sql source = Sql.of(
                 "rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
                 Sql.of(
@@ -48,24 +53,26 @@ public class ListingUnits {
                                 names.ownParties(),
                                 names.ownParties())
                         .andIf(!text.isEmpty(), "l.sscc LIKE ?", Sql.containing(Sql.ascii(text))));
-        return databases.of(
-                user.required().organisation(),
-                session -> ListPage.read(
+        SqlList list = new SqlList("u.id", source, "u.last_leaf DESC, u.id")
+                .sortable("inUnit", "l.sscc")
+                .sortable("state", Sql.of("u.addressee"), Sql.of("u.place"));
+        OrganisationId own = user.required().organisation();
+        return databases
+                .of(own, session -> list.keys(session, query))
+                .load(ids -> databases.of(own, session -> rows(session, ids)));
+    }
+
+    private static List<UnitRow> rows(Session session, List<String> ids) {
+        return Sql.of(
+                        "SELECT u.id, COALESCE(l.sscc, ''), u.custodian, u.addressee, u.place FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
+                        SqlList.inOrder("u.id", ids))
+                .list(
                         session,
-                        source,
-                        number,
-                        limit -> Sql.of(
-                                        "SELECT u.id, COALESCE(l.sscc, ''), u.custodian, u.addressee, u.place FROM ? ORDER BY u.last_leaf DESC, u.id ?",
-                                        source,
-                                        limit)
-                                .list(
-                                        session,
-                                        row -> filled(
-                                                session,
-                                                row.getString(1),
-                                                row.getString(2),
-                                                new ItemState.Custody(
-                                                        row.getString(3), row.getString(4), row.getString(5))))));
+                        row -> filled(
+                                session,
+                                row.getString(1),
+                                row.getString(2),
+                                new ItemState.Custody(row.getString(3), row.getString(4), row.getString(5))));
     }
 
     private static UnitRow filled(Session session, String id, String sscc, ItemState.Custody custody) {

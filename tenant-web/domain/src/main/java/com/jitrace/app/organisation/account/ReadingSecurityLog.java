@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -41,15 +44,7 @@ public class ReadingSecurityLog {
     public List<SecurityEvent> find(String words, String kind, long before, int rows) {
         log.writeRefusals();
         return databases.of(user.required().organisation(), session -> {
-            String part = Sql.containing(words);
-            Sql wanted = Sql.of("id < ?", before)
-                    .andIf(!kind.isEmpty(), "kind = ?", Sql.ascii(kind))
-                    .andIf(
-                            !words.isEmpty(),
-                            "who LIKE ? OR subject LIKE ? OR address LIKE ?",
-                            part,
-                            part,
-                            Sql.ascii(part));
+            Sql wanted = Sql.of("id < ? AND ?", before, matching(words, kind));
             List<Long> ids = Sql.of(
                             "SELECT id FROM security_event WHERE ? ORDER BY id DESC LIMIT ?",
                             wanted,
@@ -111,5 +106,27 @@ public class ReadingSecurityLog {
                         .setParameter("id", id)
                         .setMaxResults(ROWS_MAX)
                         .list());
+    }
+
+    public ListRows<SecurityEvent> page(String kind, ListQuery query) {
+        log.writeRefusals();
+        OrganisationId own = user.required().organisation();
+        SqlList list = new SqlList("id", Sql.of("security_event WHERE ?", matching(query.text(), kind)), "id DESC")
+                .sortable("when", "id")
+                .sortable("who", "who")
+                .sortable("what", "kind")
+                .sortable("subject", "subject")
+                .sortable("address", "address");
+        return databases
+                .of(own, session -> list.keys(session, query))
+                .load(ids -> databases.of(
+                        own,
+                        session -> session.findMultiple(
+                                SecurityEvent.class,
+                                ids.stream().map(Long::valueOf).toList())));
+    }
+
+    private static Sql matching(String words, String kind) {
+        return SqlList.containing(words, "who, subject, address").andIf(!kind.isEmpty(), "kind = ?", Sql.ascii(kind));
     }
 }

@@ -161,6 +161,11 @@ public class Job {
      */
     public record Result(String name, String type, long rows, long bytes, String sha256, boolean secret, long until) {}
 
+    public boolean isResultFor(SignedIn who) {
+        return createdBy.equals(who.accountId())
+                || parameters().get(JobRequest.PERSONAL).isEmpty();
+    }
+
     public String createdBy() {
         return createdBy;
     }

@@ -12,6 +12,7 @@ import com.jitrace.chain.entry.CanonicalJson;
  */
 public record JobRequest(String kind, String subject, CanonicalJson parameters, long total) {
     static final int SUBJECT_CHARACTERS_MAX = 120;
+    static final String PERSONAL = "personal";
 
     public JobRequest {
         if (!kind.matches("[a-z.-]{1,40}")) {
@@ -23,5 +24,10 @@ public record JobRequest(String kind, String subject, CanonicalJson parameters, 
         if (total < 1) {
             throw new IllegalArgumentException("a job has at least one step, not " + total);
         }
+    }
+
+    /** The same job with a file that only its starter gets. */
+    public JobRequest personal() {
+        return new JobRequest(kind, subject, parameters.with(PERSONAL, 1), total);
     }
 }

@@ -154,7 +154,8 @@ public class Jobs {
         Role.AUDITOR
     })
     public Optional<Readable> result(String id) {
-        Optional<Readable> found = find(id).flatMap(this::readable)
+        Optional<Readable> found = find(id).filter(job -> job.isResultFor(unitOfWork.user()))
+                .flatMap(this::readable)
                 .filter(readable -> !readable.result().secret());
         found.ifPresent(readable -> log.record(
                 unitOfWork.user(), SecurityEvent.Kind.EXPORT, readable.result().name()));

@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.tenancy;
 
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.hibernate.Session;
 
 /**
@@ -26,19 +25,6 @@ public record ListPage<T>(List<T> rows, int number, long total) {
                 limited.apply(Sql.of("LIMIT ? OFFSET ?", ROWS_MAX, (number - 1) * ROWS_MAX)), number, total);
     }
 
-    /** A page of a list that is in memory. */
-    public static <T> ListPage<T> of(List<T> all, int wanted) {
-        int number = Math.clamp(wanted, 1, pages(all.size()));
-        return new ListPage<>(
-                all.stream().skip((number - 1L) * ROWS_MAX).limit(ROWS_MAX).toList(), number, all.size());
-    }
-
-    /** @param from reads a page's rows from an offset on */
-    public static <T> ListPage<T> of(long total, int wanted, IntFunction<List<T>> from) {
-        int number = Math.clamp(wanted, 1, pages(total));
-        return new ListPage<>(from.apply((number - 1) * ROWS_MAX), number, total);
-    }
-
     private static int pages(long total) {
         return (int) Math.max(1, Math.ceilDiv(Math.min(total, COUNTED_ROWS_MAX), ROWS_MAX));
     }
@@ -57,9 +43,5 @@ public record ListPage<T>(List<T> rows, int number, long total) {
 
     public boolean isCut() {
         return total > COUNTED_ROWS_MAX;
-    }
-
-    public <R> ListPage<R> map(Function<T, R> other) {
-        return new ListPage<>(rows.stream().map(other).toList(), number, total);
     }
 }

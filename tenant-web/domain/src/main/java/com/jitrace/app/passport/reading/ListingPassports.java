@@ -4,6 +4,9 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
@@ -32,8 +35,6 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class ListingPassports {
     public static final int ROWS_MAX = 500;
-
-    private static final int COUNTED_ROWS_MAX = 10_001;
 
     /**
      * The newest version of a model, lot or item.
@@ -69,12 +70,20 @@ public class ListingPassports {
 
     /** Newest first; the text is part of a product's name or GTIN, or "". */
     public List<PassportRow> list(String text, int offset, int rowsMax) {
+        return unitOfWork.inOwnDatabase(session -> rows(
+                session,
+                Sql.of(
+                        "? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
+                        source(text),
+                        Math.min(rowsMax, ROWS_MAX),
+                        offset)));
+    }
+
+    private static List<PassportRow> rows(Session session, Sql source) {
         Sql query = Sql.of(
-                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
-                source(text),
-                Math.min(rowsMax, ROWS_MAX),
-                offset);
-        return unitOfWork.inOwnDatabase(session -> query.list(session, row -> {
+                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ?",
+                source);
+        return query.list(session, row -> {
             CanonicalJson header = CanonicalJson.parse(row.getString(5).getBytes(StandardCharsets.UTF_8));
             return new PassportRow(
                     row.getString(1),
@@ -86,12 +95,14 @@ public class ListingPassports {
                     row.getString(6),
                     header.text("status").equals("archived"),
                     row.getString(7));
-        }));
+        });
     }
 
-    public long count(String text) {
-        return unitOfWork.inOwnDatabase(Sql.of(
-                "SELECT COUNT(*) FROM (SELECT 1 FROM ? LIMIT ?) counted", source(text), COUNTED_ROWS_MAX)::number);
+    public ListRows<PassportRow> page(ListQuery query) {
+        SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
+                .sortable("product", "p.name")
+                .sortable("newest", "v.written_at");
+        return unitOfWork.inOwnDatabase(session -> list.read(session, query, rest -> rows(session, rest)));
     }
 
     private static Sql source(String text) {

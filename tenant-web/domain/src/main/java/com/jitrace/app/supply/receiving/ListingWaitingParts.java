@@ -7,6 +7,9 @@ import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
@@ -49,8 +52,7 @@ public class ListingWaitingParts {
                      GROUP_CONCAT(DISTINCT NULLIF(p.reasons, '') SEPARATOR ' ') AS reasons, MAX(p.findings) AS findings,
                      MIN(p.product_id) AS product, MIN(p.sender) AS sender, MIN(p.gate_id) AS gate,
                      MAX(p.scan_id) AS scan, MAX(p.changed_at) AS since
-              FROM ? AND ? GROUP BY goods) g
-        ORDER BY g.since DESC, g.ref, g.item LIMIT ? OFFSET ?""";
+              FROM ? AND ? GROUP BY goods) g""";
 
     /**
      * A part, or a unit with its parts.
@@ -135,7 +137,26 @@ public class ListingWaitingParts {
 
     /** What lies at any gate, newest first; the first page is 1. */
     public List<WaitingPart> page(int page) {
-        return list(Sql.of("TRUE"), (page - 1L) * ROWS_MAX);
+        return list(Sql.of("TRUE"), Sql.of("since DESC, ref, item LIMIT ? OFFSET ?", ROWS_MAX, (page - 1L) * ROWS_MAX));
+    }
+
+    public ListRows<WaitingPart> page(ListQuery query) {
+        OwnParties self = finding.self(user.required().organisation());
+        SqlList list = new SqlList(
+                        "goods",
+                        Sql.of(
+                                "(" + ROWS + ") lying WHERE ?",
+                                GOODS,
+                                lying(self.brandParty()),
+                                true,
+                                SqlList.containing(query.text(), "part, supplier, gate_name")),
+                        "since DESC, ref, item")
+                .sortable("part", "part")
+                .sortable("items", "parts")
+                .sortable("when", "since");
+        return databases
+                .of(self.organisation(), session -> list.keys(session, query))
+                .load(goods -> list(Sql.of("? IN (?)", GOODS, goods), Sql.of("FIELD(goods, ?)", goods)));
     }
 
     /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
@@ -148,17 +169,17 @@ public class ListingWaitingParts {
                         Sql.of(
                                 "p.gate_id = ? AND (p.state <> 'ASIDE' OR p.reasons REGEXP 'ACCEPTED_OFFLINE|SAMPLE_IN_UNIT')",
                                 found.id()),
-                        0));
+                        Sql.of("since DESC, ref, item LIMIT ?", ROWS_MAX)));
     }
 
-    private List<WaitingPart> list(Sql wanted, long offset) {
+    private List<WaitingPart> list(Sql wanted, Sql order) {
         OwnParties self = finding.self(user.required().organisation());
         return databases.of(self.organisation(), session -> {
             List<String> asked = Sql.of(
                             "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
                             OverridingDecisions.KIND)
                     .texts(session);
-            return Sql.of(ROWS, GOODS, lying(self.brandParty()), wanted, ROWS_MAX, offset)
+            return Sql.of(ROWS + " ORDER BY ?", GOODS, lying(self.brandParty()), wanted, order)
                     .list(session, row -> read(session, row, asked));
         });
     }

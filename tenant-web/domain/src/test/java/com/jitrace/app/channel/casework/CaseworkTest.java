@@ -18,6 +18,7 @@ import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -93,7 +94,8 @@ class CaseworkTest {
                         "ANSWERED On our shelf",
                         "DECIDED The original is at the shop");
         assertThat(file.way()).extracting(CaseFacts.WayStep::act).containsExactly("receive", "ship", "release");
-        assertThat(WINE.asBrand(() -> cases.page(id, 1)).orElseThrow().rows())
+        assertThat(WINE.asBrand(
+                        () -> cases.page(id, ListQuery.FIRST_PAGE).orElseThrow().rows()))
                 .extracting(ProblemReport::id)
                 .containsExactlyInAnyOrder(own.id(), other.id());
         assertThat(APPLICATION.as(COLLEAGUE, APPLICATION.the(Notifications.class)::unseen))

@@ -11,7 +11,7 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestTroubles;
@@ -83,14 +83,15 @@ class RaisingReportAlertsTest {
         TestTroubles troubles = TestTroubles.atShop("Flooded");
         TestChannel wine = troubles.channel();
         ProblemReport first = troubles.report(0, ReportKind.OPENED, "50% empty");
-        IntStream.range(0, ListPage.ROWS_MAX).forEach(i -> troubles.report(i % 20, ReportKind.OPENED, "50 torn"));
+        IntStream.range(0, ListQuery.PAGE_ROWS_MAX).forEach(i -> troubles.report(i % 20, ReportKind.OPENED, "50 torn"));
         ReportFilter all = new ReportFilter("", "OPENED", wine.product(), "");
         long shown = APPLICATION.clock().millis();
 
-        assertThat(wine.asBrand(() -> handling.page(all, 2)).rows()).hasSize(1);
+        assertThat(wine.asBrand(() -> handling.page(all, ListQuery.page(2)).rows()))
+                .hasSize(1);
         assertThat(Stream.of("50%", first.reference(), "flooded", "没有"))
-                .extracting(text -> wine.asBrand(
-                                () -> handling.page(new ReportFilter("NEW", "", wine.product(), text), 1))
+                .extracting(text -> wine.asBrand(() ->
+                                handling.page(new ReportFilter("NEW", "", wine.product(), text), ListQuery.FIRST_PAGE))
                         .total())
                 .containsExactly(1L, 1L, 51L, 0L);
 

@@ -11,6 +11,7 @@ import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -100,7 +101,7 @@ class MillionChecksIT {
         measure("page 90 of a search in the alerts", 1, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
-            assertThat(alerts.page(searched, 90).rows()).isNotEmpty();
+            assertThat(alerts.page(searched, ListQuery.page(90)).rows()).isNotEmpty();
         });
     }
 

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
@@ -37,8 +38,10 @@ class ReportLimitsTest {
         }
         assertThat(report(1, List.of())).isEqualTo(new Reporting.NotReported(List.of("report.item-full")));
         change("UPDATE problem_report SET status = 'CLOSED' WHERE item_index = 1");
-        assertThat(brand.as(Role.BRAND_USER, () -> handling.page(ReportFilter.ALL, 1))
-                        .rows()
+        assertThat(brand.as(
+                                Role.BRAND_USER,
+                                () -> handling.page(ReportFilter.ALL, ListQuery.FIRST_PAGE)
+                                        .rows())
                         .getFirst()
                         .id())
                 .isEqualTo(oldest.id());

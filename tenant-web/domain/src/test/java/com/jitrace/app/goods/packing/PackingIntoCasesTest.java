@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.RecordedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.testing.TestApplication;
@@ -42,8 +43,10 @@ class PackingIntoCasesTest {
         assertThat(newest(2))
                 .extracting(OutboxRow::subject, OutboxRow::state)
                 .containsExactly(tuple("pack", OutboxRow.State.FINAL), tuple("release", OutboxRow.State.FINAL));
-        assertThat(wine.asBrand(() -> APPLICATION.the(ListingUnits.class).page("", 1))
-                        .rows())
+        assertThat(wine.asBrand(() -> APPLICATION
+                        .the(ListingUnits.class)
+                        .page(ListQuery.FIRST_PAGE)
+                        .rows()))
                 .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
                 .contains(tuple(100, Map.of(ref, 598L)));
         long record = newest(1).getFirst().id();

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.packing.PackingIntoCases;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -29,7 +30,7 @@ class ListingGoodsTest {
     private final GoodsFilter all = new GoodsFilter("", wine.product(), "", "", GoodsFilter.Stage.CURRENT);
 
     private List<GoodsRow> rows() {
-        return listing.page(all, ListingGoods.Sorting.MOST, 1).rows();
+        return listing.list(all, ListQuery.FIRST_PAGE.sortedBy("items", true)).rows();
     }
 
     @Test
@@ -80,8 +81,10 @@ class ListingGoodsTest {
         wine.ship(wine.asBrand(() -> listing.chosen(Set.of(rows().getLast().key())))
                 .orElseThrow());
 
-        assertThat(wine.asShop(() -> APPLICATION.the(ListingUnits.class).page("", 1))
-                        .rows())
+        assertThat(wine.asShop(() -> APPLICATION
+                        .the(ListingUnits.class)
+                        .page(ListQuery.FIRST_PAGE)
+                        .rows()))
                 .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
                 .contains(tuple(2, Map.of(wine.ref(), 12L)));
         GoodsGroup incoming = wine.asShop(this::rows).getFirst().group();

@@ -16,20 +16,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.Test;
 
 /** Pages call methods by name: a renamed one would only be missed by a person who opens the page. */
 class ExpressionsOfPagesTest {
     private static final Path PAGES = Path.of("src/main/webapp");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{[^}]*}");
+    private static final Pattern NAME = Pattern.compile("(?<![\\w.])(?!(and|or|not|empty|eq|ne|gt|lt)\\b)[a-z]\\w*");
     private static final Pattern CALL = Pattern.compile("(?<![\\w.'])(\\w+)\\.(\\w+)");
 
     @Test
     void everyMethodThatAPageCallsOnItsBeanIsThere() throws IOException {
-        Map<String, JavaClass> beans = new ClassFileImporter()
-                .importPath(Path.of("target/classes")).stream()
-                        .filter(type -> type.isAnnotatedWith(Named.class))
-                        .collect(Collectors.toMap(ExpressionsOfPagesTest::name, type -> type));
+        Map<String, JavaClass> beans = beans();
         Set<String> missing = new TreeSet<>();
         int calls = 0;
         for (Path page : pages()) {
@@ -47,6 +47,31 @@ class ExpressionsOfPagesTest {
         }
         assertThat(missing).isEmpty();
         assertThat(calls).isPositive();
+    }
+
+    /** The job that exports a list has none of the page's variables. */
+    @Test
+    void theRowsAndValuesOfAListNameOnlyBeansAndTheRow() throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (Path page : pages()) {
+            Jsoup.parse(Files.readString(page), Parser.xmlParser()).select("j|list, j|list j|column[value]").stream()
+                    .flatMap(tag ->
+                            Stream.of("rows", "value", "title", "rendered").map(tag::attr))
+                    .flatMap(text -> EXPRESSION.matcher(text).results())
+                    .flatMap(expression -> NAME.matcher(expression.group().replaceAll("'[^']*'", ""))
+                            .results())
+                    .forEach(name -> names.add(name.group()));
+        }
+        names.removeAll(beans().keySet());
+
+        assertThat(names).containsExactly("row");
+    }
+
+    private static Map<String, JavaClass> beans() {
+        return new ClassFileImporter()
+                .importPath(Path.of("target/classes")).stream()
+                        .filter(type -> type.isAnnotatedWith(Named.class))
+                        .collect(Collectors.toMap(ExpressionsOfPagesTest::name, type -> type));
     }
 
     private static Set<Path> pages() throws IOException {

@@ -17,13 +17,18 @@ import org.junit.jupiter.api.Test;
 class KeysOfPagesTest {
     private static final Pattern SAID = Pattern.compile("(?:say\\(|go\\(\"\\w+\",)\\s*[\"']([\\w.-]+\\w)[\"']\\s*[,)]");
 
+    private static final Pattern TITLE = Pattern.compile("<j:column[^>]*\\stitle=\"([\\w.-]+)\"");
+
     @Test
     void everyTextThatAPageOrItsBeanNamesIsThere() throws IOException {
         Set<String> keys = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
             for (Path file : files.filter(one -> one.toString().matches(".*\\.(xhtml|jte|java)"))
                     .toList()) {
-                SAID.matcher(Files.readString(file)).results().forEach(said -> keys.add(said.group(1)));
+                Stream.concat(
+                                SAID.matcher(Files.readString(file)).results(),
+                                TITLE.matcher(Files.readString(file)).results())
+                        .forEach(said -> keys.add(said.group(1)));
             }
         }
         assertThat(keys)

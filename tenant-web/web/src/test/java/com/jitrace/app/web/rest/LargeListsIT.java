@@ -135,8 +135,7 @@ class LargeListsIT {
     private static ListPage<GoodsRow> goods(int page) {
         GoodsFilter current = GoodsFilter.of(GoodsFilter.Stage.CURRENT);
         return BRAND.organisation.as(
-                Role.BRAND_ADMIN,
-                () -> APPLICATION.the(ListingGoods.class).page(current, ListingGoods.Sorting.NEWEST, page));
+                Role.BRAND_ADMIN, () -> APPLICATION.the(ListingGoods.class).page(current, page));
     }
 
     @Test

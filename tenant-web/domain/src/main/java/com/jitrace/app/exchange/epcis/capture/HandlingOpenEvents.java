@@ -8,6 +8,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
@@ -17,13 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.hibernate.Session;
 
 /** Shows the documents whose events wait or were refused, and lets a person run them again or dismiss them. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class HandlingOpenEvents {
     public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomers.TABLE);
-    public static final int DOCUMENTS_MAX = 20;
 
     private static final int REASONS_MAX = 5;
 
@@ -63,28 +66,39 @@ public class HandlingOpenEvents {
     }
 
     /** Those that need a person first, then the newest. */
-    public List<OpenDocument> list(int offset) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT capture, SUM(cause = 'REFUSED'), MAX(?) FROM epcis_open WHERE NOT is_copy GROUP BY capture ORDER BY 3 DESC, 1 DESC LIMIT ? OFFSET ?",
-                        needsPerson(),
-                        DOCUMENTS_MAX,
-                        offset)
-                .list(session, row -> {
-                    CaptureRows rows = new CaptureRows(session, row.getLong(1));
-                    return new OpenDocument(
-                            rows.read(1),
-                            row.getInt(2),
-                            row.getBoolean(3),
-                            new OpenEvents(session)
-                                            .where(Sql.of(
-                                                    "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
-                                                    rows.number(),
-                                                    REASONS_MAX))
-                                            .stream()
-                                            .map(OpenEvents.OpenEvent::hold)
-                                            .toList(),
-                            unlisted(rows));
-                }));
+    public ListRows<OpenDocument> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "capture",
+                        Sql.of(
+                                "(SELECT capture, SUM(cause = 'REFUSED') AS refused, MAX(?) AS urgent FROM epcis_open WHERE NOT is_copy GROUP BY capture) documents",
+                                needsPerson()),
+                        "urgent DESC, capture DESC")
+                .sortable("document", "capture")
+                .sortable("state", "urgent");
+        return unitOfWork
+                .inOwnDatabase(session -> list.read(
+                        session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, OpenCapture.class)))
+                .load(some -> unitOfWork.inOwnDatabase(session ->
+                        some.stream().map(one -> document(session, one)).toList()));
+    }
+
+    private record OpenCapture(long capture, int refused, boolean urgent) {}
+
+    private OpenDocument document(Session session, OpenCapture open) {
+        CaptureRows rows = new CaptureRows(session, open.capture());
+        return new OpenDocument(
+                rows.read(1),
+                open.refused(),
+                open.urgent(),
+                new OpenEvents(session)
+                                .where(Sql.of(
+                                        "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
+                                        rows.number(),
+                                        REASONS_MAX))
+                                .stream()
+                                .map(OpenEvents.OpenEvent::hold)
+                                .toList(),
+                unlisted(rows));
     }
 
     /** The GLNs that {@link #runAsSales} would take. */

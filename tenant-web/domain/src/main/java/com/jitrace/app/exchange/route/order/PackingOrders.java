@@ -15,6 +15,9 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,14 +61,28 @@ public class PackingOrders {
 
     /** The open orders with the oldest first, or the others with the newest first. */
     public List<ShopOrder> list(boolean open, String number, int offset) {
-        Sql wanted = Sql.of(open ? "state = 'OPEN'" : "state <> 'OPEN' AND products <> '[]'")
-                .andIf(!number.isEmpty(), "number LIKE ?", Sql.containing(number));
         return unitOfWork.inOwnDatabase(session -> new ShopOrderRows(session)
                 .where(Sql.of(
-                        "? ORDER BY " + (open ? "created_at, id" : "created_at DESC, id DESC") + " LIMIT ? OFFSET ?",
-                        wanted,
-                        LISTED_MAX,
-                        offset)));
+                        "? ORDER BY " + order(open) + " LIMIT ? OFFSET ?", wanted(open, number), LISTED_MAX, offset)));
+    }
+
+    public ListRows<ShopOrder> page(boolean open, ListQuery query) {
+        SqlList list = new SqlList("id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), order(open))
+                .sortable("number", "number")
+                .sortable("state", "state");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> unitOfWork.inOwnDatabase(
+                        session -> new ShopOrderRows(session).where(SqlList.inOrder("id", ids))));
+    }
+
+    private static String order(boolean open) {
+        return open ? "created_at, id" : "created_at DESC, id DESC";
+    }
+
+    private static Sql wanted(boolean open, String number) {
+        return Sql.of(open ? "state = 'OPEN'" : "state <> 'OPEN' AND products <> '[]'")
+                .andIf(!number.isEmpty(), "number LIKE ?", Sql.containing(number));
     }
 
     public long countOpen() {

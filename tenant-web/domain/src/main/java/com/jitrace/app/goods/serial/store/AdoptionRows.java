@@ -2,6 +2,9 @@ package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
@@ -111,5 +114,19 @@ public record AdoptionRows(Session session) {
     public List<String> gtins() {
         return Sql.of("SELECT DISTINCT gtin FROM serial_adoption WHERE state = 'SENT' AND with_gtin")
                 .texts(session);
+    }
+
+    /** The batches of those that were not given up. */
+    public ListRows<String> listed(ListQuery query) {
+        SqlList list = new SqlList(
+                        "ref",
+                        Sql.of(
+                                "serial_adoption WHERE state IN ('INDEXING', 'SENT') AND ?",
+                                SqlList.containing(query.text(), "ref, gtin")),
+                        "created_at DESC, ref")
+                .sortable("when", "created_at")
+                .sortable("count", "count")
+                .sortable("kind", "guessable");
+        return list.keys(session, query);
     }
 }

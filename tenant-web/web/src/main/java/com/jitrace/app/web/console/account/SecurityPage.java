@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.ReadingSecurityLog;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SecurityPage {
-    private static final int ROWS_MAX = 50;
-
-    private @Nullable List<SecurityEvent> found;
 
     private final ReadingSecurityLog log;
     private final Here here;
@@ -38,20 +36,8 @@ public class SecurityPage {
                 .toList();
     }
 
-    private List<SecurityEvent> found() {
-        if (found == null) {
-            found = log.find(here.text("q"), here.text("state"), here.number("page", Long.MAX_VALUE), ROWS_MAX + 1);
-        }
-        return found;
-    }
-
-    public List<SecurityEvent> lines() {
-        return found().stream().limit(ROWS_MAX).toList();
-    }
-
-    /** The address of the older entries, or "". */
-    public String older() {
-        return found().size() > ROWS_MAX ? here.with("page", lines().getLast().id()) : "";
+    public RowSource<SecurityEvent> lines() {
+        return query -> log.page(here.text("state"), query);
     }
 
     public @Nullable String check() {

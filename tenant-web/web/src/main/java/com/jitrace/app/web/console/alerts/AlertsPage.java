@@ -7,10 +7,10 @@ import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.alert.ListingAlerts;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.WebSettings;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -66,7 +66,6 @@ public class AlertsPage {
     private final Here here;
     private final Shell shell;
     private final Map<String, String> assignees = new HashMap<>();
-    private @Nullable ListPage<AlertLine> page;
     private @Nullable List<AlertLine> first;
     private ListingAlerts.@Nullable OpenAlerts open;
     private final WebSettings settings;
@@ -80,11 +79,8 @@ public class AlertsPage {
         this.shell = shell;
     }
 
-    public ListPage<AlertLine> page() {
-        if (page == null) {
-            page = listing.page(filter(), here.pageNumber()).map(this::line);
-        }
-        return page;
+    public RowSource<AlertLine> rows() {
+        return query -> listing.page(filter(), query).map(this::line);
     }
 
     AlertFilter filter() {
@@ -96,7 +92,7 @@ public class AlertsPage {
                 here.text("partner"),
                 here.choice("with", AlertFilter.Assignee.ANYONE),
                 here.text("q"),
-                here.choice("sort", isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST));
+                isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST);
     }
 
     /** Whether the installation has no way to guess where a check comes from. */

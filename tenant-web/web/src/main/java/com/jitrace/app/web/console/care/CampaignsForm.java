@@ -5,11 +5,11 @@ import com.jitrace.app.consumer.campaign.CampaignEffect;
 import com.jitrace.app.consumer.campaign.CampaignForm;
 import com.jitrace.app.consumer.campaign.RunningCampaigns;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public class CampaignsForm {
     public record OpenedCampaign(Campaign campaign, String product, String markets, String during, String before) {}
 
-    private @Nullable ListPage<Campaign> list;
     private @Nullable List<OpenedCampaign> opened;
     private String title = "";
     private String terms = "";
@@ -47,11 +46,8 @@ public class CampaignsForm {
         this.shell = shell;
     }
 
-    public ListPage<Campaign> list() {
-        if (list == null) {
-            list = ListPage.of(campaigns.count(), here.pageNumber(), campaigns::from);
-        }
-        return list;
+    public RowSource<Campaign> rows() {
+        return campaigns::page;
     }
 
     public String state(Campaign campaign) {

@@ -7,7 +7,6 @@ import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.casefacts.CaseFacts;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseOutcome;
@@ -17,9 +16,12 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.ListAddress;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -40,7 +42,7 @@ public class CasePage {
     private @Nullable CaseItems items;
     private @Nullable String territory;
     private @Nullable List<DayChecks> checks;
-    private @Nullable ListPage<ProblemReport> reports;
+    private @Nullable ListRows<ProblemReport> reports;
 
     @Inject
     CasePage(ReadingCases cases, CurrentUser user, Here here, Shell shell) {
@@ -120,15 +122,11 @@ public class CasePage {
         return items;
     }
 
-    public ListPage<ItemLine> lines() {
-        return ListPage.of(items().lines(), here.pageNumber());
-    }
-
-    public ListPage<DayChecks> checks() {
+    public List<DayChecks> checks() {
         if (checks == null) {
             checks = cases.of(id(), CaseFacts::checks).orElseThrow();
         }
-        return ListPage.of(checks, here.pageNumber());
+        return checks;
     }
 
     public String territory() {
@@ -138,9 +136,13 @@ public class CasePage {
         return territory;
     }
 
-    public ListPage<ProblemReport> reports() {
+    public RowSource<ProblemReport> reportRows() {
+        return query -> cases.page(id(), query).orElseThrow();
+    }
+
+    public ListRows<ProblemReport> reports() {
         if (reports == null) {
-            reports = cases.page(id(), tab().equals("reports") ? here.pageNumber() : 1)
+            reports = cases.page(id(), tab().equals("reports") ? ListAddress.mainQuery(here) : ListQuery.FIRST_PAGE)
                     .orElseThrow();
         }
         return reports;
@@ -152,7 +154,7 @@ public class CasePage {
     }
 
     public boolean hasOpenReports() {
-        return reports().pages() > 1
+        return reports().total() > ListQuery.PAGE_ROWS_MAX
                 || reports().rows().stream().anyMatch(report -> report.status() != ReportStatus.CLOSED);
     }
 

@@ -4,10 +4,10 @@ import com.jitrace.app.channel.casework.WorkingOnCases;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.input.SentFile;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -21,7 +21,7 @@ public class CaseWorkForm {
     private final WorkingOnCases working;
     private final CasePage page;
     private final CurrentUser user;
-    private @Nullable Part photo;
+    private @Nullable SentFile photo;
     private String colleague = "";
     private String note = "";
     private String caption = "";
@@ -66,11 +66,11 @@ public class CaseWorkForm {
         }
     }
 
-    public @Nullable Part getPhoto() {
+    public @Nullable SentFile getPhoto() {
         return photo;
     }
 
-    public void setPhoto(@Nullable Part photo) {
+    public void setPhoto(@Nullable SentFile photo) {
         this.photo = photo;
     }
 

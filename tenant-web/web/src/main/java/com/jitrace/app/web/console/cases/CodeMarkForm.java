@@ -9,7 +9,6 @@ import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,8 +59,8 @@ public class CodeMarkForm {
         return found().orElseThrow().history().mark().name();
     }
 
-    public ListPage<DayChecks> checks() {
-        return ListPage.of(found().orElseThrow().days(), here.pageNumber());
+    public List<DayChecks> checks() {
+        return found().orElseThrow().days();
     }
 
     public List<AlertWording> alerts() {

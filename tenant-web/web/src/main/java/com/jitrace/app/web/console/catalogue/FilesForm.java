@@ -4,12 +4,12 @@ import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.manufacturer.PartFilesForm;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -36,7 +36,7 @@ public class FilesForm implements Serializable {
     private String title = "";
     private boolean published;
     private String language = "en";
-    private transient @Nullable Part file;
+    private transient @Nullable SentFile file;
 
     void show(List<Media> media) {
         media.forEach(one -> rows.add(FileRow.of(one)));
@@ -61,7 +61,7 @@ public class FilesForm implements Serializable {
 
     /** Uploads the chosen file, if there is one; false when it was refused, and the page then shows the reason. */
     boolean finish() {
-        Part chosen = file;
+        SentFile chosen = file;
         if (chosen == null || isNothingChosen()) {
             return true;
         }
@@ -95,7 +95,7 @@ public class FilesForm implements Serializable {
         return "";
     }
 
-    private TakingFiles.Taking take(Part chosen) {
+    private TakingFiles.Taking take(SentFile chosen) {
         try (InputStream in = chosen.getInputStream()) {
             return taking.take(in);
         } catch (IOException e) {
@@ -127,11 +127,11 @@ public class FilesForm implements Serializable {
         this.language = language == null ? "" : language;
     }
 
-    public @Nullable Part getFile() {
+    public @Nullable SentFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable Part file) {
+    public void setFile(@Nullable SentFile file) {
         this.file = file;
     }
 

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.translation.BrandPhrase;
 import com.jitrace.app.goods.translation.TranslatingPhrases;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PhrasesForm {
-    private @Nullable ListPage<BrandPhrase> list;
     private String original = "";
     private String language = "";
     private String translation = "";
@@ -31,11 +30,8 @@ public class PhrasesForm {
         this.here = here;
     }
 
-    public ListPage<BrandPhrase> list() {
-        if (list == null) {
-            list = ListPage.of(translating.count(), here.pageNumber(), translating::from);
-        }
-        return list;
+    public RowSource<BrandPhrase> rows() {
+        return translating::page;
     }
 
     public @Nullable String save() {

@@ -2,11 +2,11 @@ package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -27,7 +27,7 @@ public class PicturesForm implements Serializable {
     private Shell shell;
 
     private final List<String> hashes = new ArrayList<>();
-    private transient @Nullable Part file;
+    private transient @Nullable SentFile file;
 
     void show(List<String> pictures) {
         hashes.addAll(pictures);
@@ -48,7 +48,7 @@ public class PicturesForm implements Serializable {
 
     /** Uploads the chosen picture, if there is one; false when it was refused, and the page then shows the reason. */
     public boolean finish() {
-        Part chosen = file;
+        SentFile chosen = file;
         if (chosen == null || isNothingChosen()) {
             return true;
         }
@@ -71,7 +71,7 @@ public class PicturesForm implements Serializable {
         return false;
     }
 
-    private static byte[] bytes(Part part) {
+    private static byte[] bytes(SentFile part) {
         try (InputStream in = part.getInputStream()) {
             return in.readNBytes(Pictures.UPLOAD_BYTES_MAX + 1);
         } catch (IOException unreadable) {
@@ -87,11 +87,11 @@ public class PicturesForm implements Serializable {
         return hashes;
     }
 
-    public @Nullable Part getFile() {
+    public @Nullable SentFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable Part file) {
+    public void setFile(@Nullable SentFile file) {
         this.file = file;
     }
 }

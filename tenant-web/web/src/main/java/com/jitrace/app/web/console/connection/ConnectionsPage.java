@@ -7,6 +7,7 @@ import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookAttempt;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ConnectionsPage {
     private @Nullable List<ListingWebhooks.Listed> rows;
-    private @Nullable List<LoggedMessage> log;
     private boolean offered;
     private final ListingWebhooks listing;
     private final ResendingMessages resending;
@@ -64,28 +64,17 @@ public class ConnectionsPage {
                 : rows().stream().map(ListingWebhooks.Listed::webhook).toList();
     }
 
-    public List<LoggedMessage> log() {
-        if (chosen().isEmpty()) {
-            return List.of();
-        }
-        if (log == null) {
-            log = listing.log(
-                    here.text("id"),
-                    Stream.of(LoggedMessage.State.values())
-                            .filter(state -> state.name().equals(here.text("state")))
-                            .findFirst(),
-                    (int) Math.min(Integer.MAX_VALUE, (here.pageNumber() - 1L) * ListingWebhooks.MESSAGES_MAX));
-        }
-        return log;
-    }
-
-    public boolean hasMore() {
-        return log().size() == ListingWebhooks.MESSAGES_MAX;
+    public RowSource<LoggedMessage> log() {
+        return query -> listing.log(
+                here.text("id"),
+                Stream.of(LoggedMessage.State.values())
+                        .filter(state -> state.name().equals(here.text("state")))
+                        .findFirst(),
+                query);
     }
 
     void reload() {
         rows = null;
-        log = null;
     }
 
     public boolean isOn(Webhook webhook) {

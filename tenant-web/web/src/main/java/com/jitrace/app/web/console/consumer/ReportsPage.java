@@ -8,10 +8,10 @@ import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -31,7 +31,6 @@ public class ReportsPage {
     private final Here here;
     private final Shell shell;
     private final Clock clock;
-    private @Nullable ListPage<Row> page;
     private String commonAnswer = "";
     private @Nullable Optional<ProblemReport> chosen;
     private @Nullable String answer;
@@ -57,11 +56,8 @@ public class ReportsPage {
             String colour,
             boolean closed) {}
 
-    public ListPage<Row> page() {
-        if (page == null) {
-            page = handling.page(filter(), here.pageNumber()).map(this::row);
-        }
-        return page;
+    public RowSource<Row> rows() {
+        return query -> handling.page(filter(), query).map(this::row);
     }
 
     private ReportFilter filter() {

@@ -2,11 +2,11 @@ package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class LogoForm {
-    private @Nullable Part file;
+    private @Nullable SentFile file;
     private final Pictures pictures;
     private final PresentingBrand presenting;
     private final Shell shell;
@@ -57,11 +57,11 @@ public class LogoForm {
                 : shell.refuse(shell.say("product.unknown-picture"));
     }
 
-    public @Nullable Part getFile() {
+    public @Nullable SentFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable Part file) {
+    public void setFile(@Nullable SentFile file) {
         this.file = file;
     }
 }

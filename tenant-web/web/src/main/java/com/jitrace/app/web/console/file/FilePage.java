@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.importing.ImportingFiles;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFile;
@@ -74,13 +74,14 @@ public class FilePage {
     private ImportOutcome outcome() {
         if (outcome == null) {
             outcome = importing.look(
-                    here.text("id"), new FileCheck.Window((pageNumber() - 1) * ListPage.ROWS_MAX, ListPage.ROWS_MAX));
+                    here.text("id"),
+                    new FileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
         }
         return outcome;
     }
 
     private int pageNumber() {
-        return Math.min(here.pageNumber(), Integer.MAX_VALUE / ListPage.ROWS_MAX);
+        return Math.min(here.pageNumber(), Integer.MAX_VALUE / ListQuery.PAGE_ROWS_MAX);
     }
 
     private Optional<StagedFile> file() {
@@ -184,7 +185,7 @@ public class FilePage {
     }
 
     public int pages() {
-        return Math.ceilDiv(preview().check().rowCount(), ListPage.ROWS_MAX);
+        return Math.ceilDiv(preview().check().rowCount(), ListQuery.PAGE_ROWS_MAX);
     }
 
     /** The last one that was started for the file, if any. */

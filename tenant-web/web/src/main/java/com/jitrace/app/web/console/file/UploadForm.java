@@ -17,13 +17,13 @@ import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public class UploadForm {
     private static final String QUANTITY_FIELD = "quantity-";
 
-    private @Nullable Part file;
+    private @Nullable SentFile file;
     private @Nullable PlaceForm place;
     private String act = "sell";
     private String zone = "";
@@ -152,11 +152,11 @@ public class UploadForm {
         return place;
     }
 
-    public @Nullable Part getFile() {
+    public @Nullable SentFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable Part file) {
+    public void setFile(@Nullable SentFile file) {
         this.file = file;
     }
 

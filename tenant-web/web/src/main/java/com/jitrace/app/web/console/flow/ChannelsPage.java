@@ -9,7 +9,6 @@ import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -101,22 +100,17 @@ public class ChannelsPage {
         return TrendChart.data(sums().days(), shell.text());
     }
 
-    /** The configuration with which the chart starts. */
-    public String chart() {
-        return "{\"type\":\"bar\",\"data\":" + trend() + "}";
-    }
-
     public String tab() {
         return ChannelAddress.table(here::text).id();
     }
 
     /** The rows of the chosen table. */
-    public ListPage<?> page() {
+    public List<?> rows() {
         return switch (ChannelAddress.table(here::text)) {
-            case PLACES -> ListPage.of(sums().places(), here.pageNumber());
-            case FLOWS -> ListPage.of(sums().flows(), here.pageNumber());
-            case PARTNERS -> ListPage.of(sums().partners(), here.pageNumber());
-            case DAYS -> ListPage.of(sums().days().reversed(), here.pageNumber());
+            case PLACES -> sums().places();
+            case FLOWS -> sums().flows();
+            case PARTNERS -> sums().partners();
+            case DAYS -> sums().days().reversed();
         };
     }
 
@@ -137,5 +131,10 @@ public class ChannelsPage {
 
     public String places(List<String> codes) {
         return codes.stream().map(this::place).collect(Collectors.joining(" · "));
+    }
+
+    /** Whether the chosen table counts checks. */
+    public boolean isWithChecks() {
+        return List.of("places", "days").contains(tab());
     }
 }

@@ -5,7 +5,6 @@ import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListingProducts;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Submissions;
 import jakarta.enterprise.context.RequestScoped;
@@ -54,12 +53,16 @@ public class CodeOrderRows {
         }
     }
 
-    ListPage<Row> of(ListPage<CodeBatch> batches) {
-        List<String> refs = batches.map(CodeBatch::ref).rows();
+    List<Row> of(List<CodeBatch> batches) {
+        List<String> refs = batches.stream().map(CodeBatch::ref).toList();
         Map<String, KnownNames.BatchProduct> products = names.products(refs);
         List<String> certified = listing.certified(refs);
-        return batches.map(batch ->
-                row(batch, Objects.requireNonNull(products.get(batch.ref())).name(), certified.contains(batch.ref())));
+        return batches.stream()
+                .map(batch -> row(
+                        batch,
+                        Objects.requireNonNull(products.get(batch.ref())).name(),
+                        certified.contains(batch.ref())))
+                .toList();
     }
 
     private Row row(CodeBatch batch, String name, boolean certified) {

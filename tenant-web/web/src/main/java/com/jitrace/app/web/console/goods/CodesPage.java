@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.insight.stock.ListingProducts;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,6 @@ public class CodesPage {
 
     private String product = "";
     private int count = 1000;
-    private @Nullable ListPage<CodeOrderRows.Row> page;
     private @Nullable List<CodeOrderRows.Row> opened;
     private @Nullable Map<String, Long> items;
     private long left = -1;
@@ -64,18 +63,15 @@ public class CodesPage {
         return OrderingCodes.CODES_MAX;
     }
 
-    public ListPage<CodeOrderRows.Row> page() {
-        if (page == null) {
-            page = orderRows.of(listing.orders(here.text("q"), here.text("product"), here.pageNumber()));
-        }
-        return page;
+    public RowSource<CodeOrderRows.Row> rows() {
+        return query -> listing.orders(here.text("product"), query).load(orderRows::of);
     }
 
     /** The order that the address names, if it is on the chain. */
     public List<CodeOrderRows.Row> opened() {
         if (opened == null) {
             opened = ordering.find(here.text("batch")).stream()
-                    .flatMap(one -> orderRows.of(ListPage.of(List.of(one), 1)).rows().stream())
+                    .flatMap(one -> orderRows.of(List.of(one)).stream())
                     .filter(CodeOrderRows.Row::isThere)
                     .toList();
         }

@@ -5,8 +5,10 @@ import com.jitrace.app.goods.despatch.DespatchDifference;
 import com.jitrace.app.goods.despatch.ListingDespatches;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public class DespatchesPage {
     private static final int RANGES_SHOWN_MAX = 50;
 
-    private @Nullable List<Despatch> rows;
+    private @Nullable List<Despatch> chosen;
     private final ListingDespatches listing;
     private final KnownNames names;
     private final CurrentUser user;
@@ -37,23 +39,17 @@ public class DespatchesPage {
         this.shell = shell;
     }
 
-    /** With an id in the address, only that one. */
-    public List<Despatch> rows() {
-        if (rows == null) {
-            rows = here.text("id").isEmpty()
-                    ? listing.list(here.text("q"), false, (int)
-                            Math.min(Integer.MAX_VALUE, (here.pageNumber() - 1L) * ListingDespatches.ROWS_MAX))
-                    : listing.find(here.text("id")).stream().toList();
-        }
-        return rows;
+    public RowSource<Despatch> rows() {
+        return query -> here.text("id").isEmpty() ? listing.page(query) : ListRows.of(chosen(), query);
     }
 
     public List<Despatch> chosen() {
-        return here.text("id").isEmpty() ? List.of() : rows();
-    }
-
-    public boolean hasMore() {
-        return rows().size() == ListingDespatches.ROWS_MAX;
+        if (chosen == null) {
+            chosen = here.text("id").isEmpty()
+                    ? List.of()
+                    : listing.find(here.text("id")).stream().toList();
+        }
+        return chosen;
     }
 
     public String partner(Despatch despatch) {

@@ -24,7 +24,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -38,6 +37,7 @@ public class GoodsPage {
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
     private final AdviceForm numbers = new AdviceForm();
+    private String expires = "";
     private String to = "";
     private String unit = "";
     private String sscc = "";
@@ -88,14 +88,10 @@ public class GoodsPage {
 
     /** The row of a new order may have more items than one record takes. */
     private @Nullable String release() {
-        String expires = here.text("release-expires");
+
         if (!(here.text("release-lot") + expires).isEmpty()) {
-            LotDays days;
-            try {
-                days = new LotDays(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
-            } catch (DateTimeParseException unreadable) {
-                return shell.refuse(shell.say("lots.day-bad", expires));
-            }
+            LotDays days = new LotDays(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
+
             return submit(
                     "release", where -> new ReleaseGoods(contents(), named(here.text("release-lot")), days, where));
         }
@@ -203,5 +199,13 @@ public class GoodsPage {
 
     public AdviceForm getNumbers() {
         return numbers;
+    }
+
+    public String getExpires() {
+        return expires;
+    }
+
+    public void setExpires(String expires) {
+        this.expires = expires;
     }
 }

@@ -4,11 +4,11 @@ import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,6 @@ public class LotsPage {
     private String expires = "";
     private String bestbefore = "";
     private Map<String, String> attributes = Map.of();
-    private @Nullable ListPage<DatingLots.LotRow> page;
 
     @Inject
     LotsPage(DatingLots dating, ListMessages messages, Phrases phrases, Here here, Clock clock) {
@@ -58,14 +57,8 @@ public class LotsPage {
         }
     }
 
-    public ListPage<DatingLots.LotRow> page() {
-        if (page == null) {
-            page = ListPage.of(
-                    dating.count(here.text("q")),
-                    here.pageNumber(),
-                    offset -> dating.list(here.text("q"), offset, ListPage.ROWS_MAX));
-        }
-        return page;
+    public RowSource<DatingLots.LotRow> rows() {
+        return dating::page;
     }
 
     public String made(DatingLots.LotRow row) {

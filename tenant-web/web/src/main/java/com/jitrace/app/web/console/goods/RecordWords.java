@@ -49,7 +49,9 @@ public class RecordWords {
             parts.add(shell.say("insight.items", about.items()));
         }
         if (about != null && about.units() > 0) {
-            String named = shell.say("goods.named-unit", phrases.some(about.labels()));
+            String named = shell.say(
+                    "goods.named-unit",
+                    phrases.some(about.labels().stream().map(phrases::unit).toList()));
             int more = about.units() - about.labels().size();
             parts.add(more > 0 ? shell.say("insight.and-more", named, more) : named);
         }

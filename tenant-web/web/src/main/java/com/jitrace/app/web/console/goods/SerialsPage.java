@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SerialsPage {
-    private static final int PAGES_MAX = 10_000;
 
-    private @Nullable List<ListingAdoptions.ListedAdoption> adoptions;
     private @Nullable List<PermittingSerials.PermittedProduct> permits;
     private @Nullable Boolean batchAdopted;
     private String gtin = "";
@@ -50,11 +49,8 @@ public class SerialsPage {
         return user.required().has(Role.BRAND_ADMIN);
     }
 
-    public List<ListingAdoptions.ListedAdoption> adoptions() {
-        if (adoptions == null) {
-            adoptions = listing.list((Math.min(here.pageNumber(), PAGES_MAX) - 1) * ListingAdoptions.ROWS_MAX);
-        }
-        return adoptions;
+    public RowSource<ListingAdoptions.ListedAdoption> adoptions() {
+        return listing::page;
     }
 
     /** Whether the batch in the address has adopted serials, so that its items need no labels. */
@@ -63,10 +59,6 @@ public class SerialsPage {
             batchAdopted = listing.has(here.text("batch"));
         }
         return batchAdopted;
-    }
-
-    public boolean hasMore() {
-        return adoptions().size() == ListingAdoptions.ROWS_MAX;
     }
 
     public List<PermittingSerials.PermittedProduct> permits() {

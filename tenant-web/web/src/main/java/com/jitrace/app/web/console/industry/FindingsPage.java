@@ -1,32 +1,24 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.insight.industry.ListingFindings;
-import com.jitrace.app.organisation.tenancy.ListPage;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
 
 /** Lists what industry packs have found in the brand's steps. */
 @Named
 @RequestScoped
 public class FindingsPage {
-    private @Nullable ListPage<ListingFindings.StoredFinding> page;
 
     private final ListingFindings findings;
-    private final Here here;
 
     @Inject
-    FindingsPage(ListingFindings findings, Here here) {
+    FindingsPage(ListingFindings findings) {
         this.findings = findings;
-        this.here = here;
     }
 
-    public ListPage<ListingFindings.StoredFinding> page() {
-        if (page == null) {
-            page = ListPage.of(findings.count(), here.pageNumber(), offset -> findings.list(offset, ListPage.ROWS_MAX));
-        }
-        return page;
+    public RowSource<ListingFindings.StoredFinding> rows() {
+        return findings::page;
     }
 }

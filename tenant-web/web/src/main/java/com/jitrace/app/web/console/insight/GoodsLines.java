@@ -3,17 +3,19 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
+import com.jitrace.app.insight.stock.KnownLots;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListingGoods;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Puts a page of the list of goods into words. */
 @RequestScoped
@@ -22,15 +24,15 @@ public class GoodsLines {
     private final CountingRecalled recalls;
     private final KnownNames names;
     private final Phrases phrases;
-    private final Shell shell;
+    private final KnownLots knownLots;
 
     @Inject
-    GoodsLines(ListingGoods listing, CountingRecalled recalls, KnownNames names, Phrases phrases, Shell shell) {
+    GoodsLines(ListingGoods listing, CountingRecalled recalls, KnownNames names, Phrases phrases, KnownLots knownLots) {
+        this.knownLots = knownLots;
         this.listing = listing;
         this.recalls = recalls;
         this.names = names;
         this.phrases = phrases;
-        this.shell = shell;
     }
 
     /**
@@ -40,26 +42,43 @@ public class GoodsLines {
      * @param acts what can be recorded next, the likeliest first; separated by blanks
      * @param units the cases and pallets in which the goods arrive, in words, or ""
      */
-    public record GoodsLine(GoodsRow row, String product, String state, String acts, long recalled, String units) {}
+    public record GoodsLine(
+            GoodsRow goods, String product, String state, String acts, long recalled, String units, List<String> lots) {
+        public GoodsGroup group() {
+            return goods.group();
+        }
 
-    ListPage<GoodsLine> page(GoodsFilter filter, ListingGoods.Sorting sorting, int number) {
-        ListPage<GoodsRow> page = listing.page(filter, sorting, number);
-        List<GoodsGroup> groups = page.map(GoodsRow::group).rows();
+        public String allLots() {
+            return String.join("; ", lots);
+        }
+    }
+
+    ListRows<GoodsLine> page(GoodsFilter filter, ListQuery query) {
+        return listing.list(filter, query).load(this::lines);
+    }
+
+    private List<GoodsLine> lines(List<GoodsRow> rows) {
+        List<GoodsGroup> groups = rows.stream().map(GoodsRow::group).toList();
         Map<String, KnownNames.BatchProduct> products =
                 names.products(groups.stream().map(GoodsGroup::ref).toList());
         Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
         Map<GoodsGroup, List<String>> units = listing.arrivingIn(groups);
-        return page.map(row -> new GoodsLine(
-                row,
-                Optional.ofNullable(products.get(row.group().ref()))
-                        .map(KnownNames.BatchProduct::name)
-                        .orElse(row.group().ref()),
-                state(row),
-                acts(row),
-                recalled.getOrDefault(row.group(), 0L),
-                Optional.ofNullable(units.get(row.group()))
-                        .map(labels -> shell.say("goods.named-unit", phrases.some(labels)))
-                        .orElse("")));
+        Map<GoodsGroup, Set<String>> lots = knownLots.among(groups, products);
+        return rows.stream()
+                .map(row -> new GoodsLine(
+                        row,
+                        Optional.ofNullable(products.get(row.group().ref()))
+                                .map(KnownNames.BatchProduct::name)
+                                .orElse(row.group().ref()),
+                        state(row),
+                        acts(row),
+                        recalled.getOrDefault(row.group(), 0L),
+                        Optional.ofNullable(units.get(row.group()))
+                                .map(labels -> phrases.some(
+                                        labels.stream().map(phrases::unit).toList()))
+                                .orElse(""),
+                        List.copyOf(lots.getOrDefault(row.group(), Set.of()))))
+                .toList();
     }
 
     private static String state(GoodsRow row) {

@@ -5,9 +5,10 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListingGoods;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -33,7 +34,7 @@ public class GoodsList {
     private final Here here;
     private final Shell shell;
     private final GoodsLines lines;
-    private final Map<String, ListPage<GoodsLines.GoodsLine>> pages = new HashMap<>();
+    private final Map<String, List<GoodsLines.GoodsLine>> pages = new HashMap<>();
     private @Nullable List<FilterOption> countries;
     private @Nullable List<FilterOption> holders;
     private long movable = -1;
@@ -58,20 +59,22 @@ public class GoodsList {
         return new GoodsFilter(here.text("q"), here.text("product"), here.text("with"), here.text("place"), stage);
     }
 
-    public ListPage<GoodsLines.GoodsLine> page() {
-        return pages.computeIfAbsent(
-                "", asked -> lines.page(filter(), here.choice("sort", ListingGoods.Sorting.NEWEST), here.pageNumber()));
+    public RowSource<GoodsLines.GoodsLine> rows() {
+        return query -> lines.page(filter(), query);
     }
 
     /** The rows that have been at this stage longest. */
-    public ListPage<GoodsLines.GoodsLine> oldest(String stage) {
+    public List<GoodsLines.GoodsLine> oldest(String stage) {
         return pages.computeIfAbsent(
-                stage, asked -> lines.page(filter(GoodsFilter.Stage.valueOf(asked)), ListingGoods.Sorting.OLDEST, 1));
+                stage,
+                asked -> lines.page(
+                                filter(GoodsFilter.Stage.valueOf(asked)), ListQuery.FIRST_PAGE.sortedBy("since", false))
+                        .rows());
     }
 
     /** Whether a row of this page that can be chosen has recalled items. */
-    public boolean isAnyRecalled() {
-        return page().rows().stream().anyMatch(line -> line.row().movable() && line.recalled() > 0);
+    public boolean anyRecalled(List<GoodsLines.GoodsLine> page) {
+        return page.stream().anyMatch(line -> line.goods().movable() && line.recalled() > 0);
     }
 
     /** The items on all pages that the person can act on. */

@@ -3,12 +3,15 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.insight.numbers.Figures;
 import com.jitrace.app.insight.numbers.SummingUp;
 import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class NumbersPage {
     private static final int USUAL_DAYS = 30;
+    private static final int BARS_MAX = 8;
     private static final List<Integer> OTHER_DAYS = List.of(7, 90, 365);
 
     /**
@@ -44,7 +48,6 @@ public class NumbersPage {
     private final Shell shell;
     private final Map<String, List<FigureLine>> tables = new HashMap<>();
     private @Nullable PlaceMap map;
-    private @Nullable ListPage<FigureLine> page;
 
     @Inject
     NumbersPage(SummingUp sums, Phrases phrases, Here here, Shell shell) {
@@ -76,12 +79,37 @@ public class NumbersPage {
         return table("region").stream().map(FigureLine::figures).reduce(Figures.NONE, Figures::plus);
     }
 
-    public ListPage<FigureLine> page() {
-        if (page == null) {
-            ListPage<FigureLine> shown = ListPage.of(table(tab()), here.pageNumber());
-            page = new ListPage<>(scaled(shown.rows()), shown.number(), shown.total());
+    public List<FigureLine> rows() {
+        return table(tab());
+    }
+
+    /** The data of the chart: each day, or the rows with the most sales. */
+    public String chart() {
+        boolean days = tab().equals("time");
+        List<FigureLine> shown = days ? rows().reversed() : top(tab(), BARS_MAX);
+        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, Figures::sold));
+        if (!days) {
+            series.add(series("stock", shown, Figures::stock)).add(series("way", shown, Figures::onTheWay));
         }
-        return page;
+        return JsonFactory.object()
+                .add(
+                        "labels",
+                        JsonFactory.array(shown.stream().map(FigureLine::name).toList()))
+                .add("datasets", series)
+                .build()
+                .toString();
+    }
+
+    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<Figures, Long> items) {
+        return JsonFactory.object()
+                .add("id", stage)
+                .add("label", shell.say("stage." + stage))
+                .add(
+                        "data",
+                        JsonFactory.array(lines.stream()
+                                .map(FigureLine::figures)
+                                .map(items)
+                                .toList()));
     }
 
     public List<FigureLine> top(String by, int rows) {
@@ -97,8 +125,11 @@ public class NumbersPage {
                 .toList();
     }
 
-    /** The address of a region's numbers by product, or of a product's by region. */
+    /** The address of a region's numbers by product, of a product's by region, or of a partner's goods. */
     public String narrowed(String by, String key) {
+        if (by.equals("partner")) {
+            return "/console/goods.xhtml?with=" + key;
+        }
         return "/console/numbers.xhtml?days=" + days() + (by.equals("region") ? "&tab=product&place=" : "&product=")
                 + key;
     }
@@ -122,7 +153,7 @@ public class NumbersPage {
                 largestFirst(lines(sums.byProduct(cut), KnownNames.BatchProduct::id, KnownNames.BatchProduct::name));
             case "partner" -> largestFirst(lines(sums.byHolder(cut), party -> party, phrases::party));
             case "time" ->
-                lines(new TreeMap<>(sums.byDay(cut)).descendingMap(), day -> "", phrases::date)
+                lines(new TreeMap<>(sums.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
                         .toList();
             default ->
                 largestFirst(lines(

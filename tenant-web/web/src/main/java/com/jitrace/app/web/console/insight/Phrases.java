@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -14,6 +15,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Puts parties, places, times and authorisations into the page's language. */
@@ -24,6 +26,8 @@ public class Phrases {
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final int NAMES_SHOWN_MAX = 5;
+    private static final int SSCC_DIGITS = 18;
+    private static final int UNIT_NAME_CHARACTERS = 5;
 
     private final KnownNames names;
     private final Clock clock;
@@ -114,5 +118,19 @@ public class Phrases {
         }
         long now = clock.millis();
         return now > given.until() ? "over" : now < given.from() ? "later" : "in-force";
+    }
+
+    /** A case or pallet by the number on its label. One without a label gets a short name, to tell it from others. */
+    public String unit(String ssccOrId) {
+        return ssccOrId.length() > SSCC_DIGITS
+                ? shell.say(
+                        "units.unlabelled",
+                        ssccOrId.substring(0, UNIT_NAME_CHARACTERS).toUpperCase(Locale.ROOT))
+                : ssccOrId;
+    }
+
+    /** Who has the goods, and to whom they are on the way. */
+    public String holders(GoodsGroup goods) {
+        return party(goods.custodian()) + (goods.isOnTheWay() ? " → " + party(goods.addressee()) : "");
     }
 }

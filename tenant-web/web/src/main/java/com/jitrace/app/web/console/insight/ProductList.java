@@ -4,8 +4,8 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.insight.stock.ListingProducts;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,25 +21,21 @@ public class ProductList {
 
     private final ListingProducts listing;
     private final ProductDrafts kept;
-    private final Here here;
-    private @Nullable ListPage<ListingProducts.ProductRow> page;
     private @Nullable List<ListingProducts.ProductName> names;
     private @Nullable List<ListingProducts.OrderName> orders;
     private @Nullable List<ProductDrafts.DraftName> drafts;
     private @Nullable Boolean many;
+    private final Here here;
 
     @Inject
     ProductList(ListingProducts listing, ProductDrafts kept, Here here) {
+        this.here = here;
         this.listing = listing;
         this.kept = kept;
-        this.here = here;
     }
 
-    public ListPage<ListingProducts.ProductRow> page() {
-        if (page == null) {
-            page = listing.products(here.text("q"), here.pageNumber());
-        }
-        return page;
+    public RowSource<ListingProducts.ProductRow> rows() {
+        return listing::products;
     }
 
     /** The hash of a product's main picture, or "". */
@@ -61,9 +57,15 @@ public class ProductList {
         return names;
     }
 
-    /** None if they are more than one order takes. */
+    /** Those that were ticked in the list; else all, if one order takes so many, or those of the form that was sent. */
     public List<ListingProducts.ProductName> orderable() {
-        return names().size() <= CodeOrderImporter.ROWS_MAX ? names() : List.of();
+        List<String> ticked = here.texts("ticked");
+        return ticked.isEmpty() && names().size() <= CodeOrderImporter.ROWS_MAX
+                ? names()
+                : names().stream()
+                        .filter(one -> ticked.contains(one.gtin())
+                                || !here.texts("quantity-" + one.gtin()).isEmpty())
+                        .toList();
     }
 
     public List<ListingProducts.OrderName> orders() {

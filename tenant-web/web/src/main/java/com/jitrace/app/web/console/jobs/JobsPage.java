@@ -86,7 +86,7 @@ public class JobsPage {
         String state = job.state().name().toLowerCase(Locale.ROOT);
         boolean stopping = job.isCancelAsked() && !job.isOver();
         String file = job.result()
-                .filter(result -> !result.secret())
+                .filter(result -> !result.secret() && job.isResultFor(user.required()))
                 .map(Job.Result::name)
                 .orElse("");
         return new Row(

@@ -9,11 +9,11 @@ import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public class PrintingPage {
     private Optional<PrintOrder> order = Optional.empty();
     private Optional<ReadingPrints.WasteBalance> balance = Optional.empty();
-    private @Nullable List<PrintOrder> rows;
     private @Nullable Integer readyTogether;
     private final ReadingPrints reading;
     private final CurrentUser user;
@@ -45,15 +44,8 @@ public class PrintingPage {
         balance = order.flatMap(reading::balance);
     }
 
-    public List<PrintOrder> rows() {
-        if (rows == null) {
-            rows = reading.list(Math.clamp((here.pageNumber() - 1L) * ReadingPrints.ROWS_MAX, 0, Integer.MAX_VALUE));
-        }
-        return rows;
-    }
-
-    public boolean hasMore() {
-        return rows().size() == ReadingPrints.ROWS_MAX;
+    public RowSource<PrintOrder> rows() {
+        return reading::page;
     }
 
     public @Nullable PrintOrder getOrder() {

@@ -4,12 +4,17 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Named;
+import java.net.URI;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The address of this page. Filters, order and page number live in it, so links can be passed on and "back" works; forms carry them along. */
 @Named
@@ -33,22 +38,45 @@ public class Here {
             "days",
             "sort",
             "page",
+            "columns",
             "kind",
             "partner",
             "step",
             "transport");
 
+    private static final List<String> FILTERS = List.of("q", "product", "with", "place", "state", "kind", "partner");
+    /** The state of a page's further lists. */
+    private static final Pattern OF_LIST = Pattern.compile("[a-z]{1,20}\\.(q|sort|page|columns)");
+
+    private @Nullable String assumedPath;
+    private @Nullable Map<String, String> assumedValues;
+
     /** A parameter of the address. */
     public record Parameter(String name, String value) {}
 
+    /** Takes an earlier {@link #address()} as this one, in a job, which has no request. */
+    public void assume(URI address) {
+        assumedPath = address.getPath();
+        assumedValues = Stream.ofNullable(address.getRawQuery())
+                .flatMap(query -> Stream.of(query.split("&")))
+                .map(pair -> pair.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
+    }
+
+    private Map<String, String> values() {
+        return assumedValues == null ? request().getRequestParameterMap() : assumedValues;
+    }
+
     /** Like "goods". */
     public String page() {
-        return request().getRequestServletPath().replace("/console/", "").replace(".xhtml", "");
+        return (assumedPath == null ? request().getRequestServletPath() : assumedPath)
+                .replace("/console/", "")
+                .replace(".xhtml", "");
     }
 
     /** A parameter without blanks around it, or "". */
     public String text(String name) {
-        return request().getRequestParameterMap().getOrDefault(name, "").strip();
+        return values().getOrDefault(name, "").strip();
     }
 
     /** All values of a parameter. */
@@ -73,15 +101,24 @@ public class Here {
     }
 
     public List<Parameter> parameters() {
-        return KEPT.stream()
+        return Stream.concat(
+                        KEPT.stream(),
+                        values().keySet().stream()
+                                .filter(OF_LIST.asMatchPredicate())
+                                .sorted())
                 .map(name -> new Parameter(name, text(name)))
                 .filter(one -> !one.value().isEmpty())
                 .toList();
     }
 
     public boolean isFiltered() {
-        return Stream.of("q", "product", "with", "place", "state", "kind", "partner")
-                .anyMatch(name -> !text(name).isEmpty());
+        return FILTERS.stream().anyMatch(name -> !text(name).isEmpty());
+    }
+
+    /** This address without the filters of the list with this prefix. */
+    public String unfiltered(String prefix) {
+        return address(parameters().stream()
+                .filter(one -> FILTERS.stream().noneMatch(name -> one.name().equals(prefix + name))));
     }
 
     public String address() {

@@ -66,6 +66,11 @@ public class Shell {
         return texts;
     }
 
+    /** Sets the language in a job, which has no request. */
+    public void assume(Language language) {
+        texts = Texts.in(language);
+    }
+
     public Locale locale() {
         return text().language().locale();
     }

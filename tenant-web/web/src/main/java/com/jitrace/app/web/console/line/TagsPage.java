@@ -2,12 +2,12 @@ package com.jitrace.app.web.console.line;
 
 import com.jitrace.app.goods.nfc.TaggingItems;
 import com.jitrace.app.insight.stock.ListingProducts;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class TagsPage {
     private final RangeForm range = new RangeForm();
-    private @Nullable ListPage<TaggingItems.TagRange> page;
     private final TaggingItems tagging;
     private final ListingProducts listing;
     private final Shell shell;
@@ -33,11 +32,8 @@ public class TagsPage {
         this.here = here;
     }
 
-    public ListPage<TaggingItems.TagRange> page() {
-        if (page == null) {
-            page = ListPage.of(tagging.count(), here.pageNumber(), offset -> tagging.list(offset, ListPage.ROWS_MAX));
-        }
-        return page;
+    public RowSource<TaggingItems.TagRange> rows() {
+        return tagging::page;
     }
 
     public String name(TaggingItems.TagRange row) {

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.purchasing.PartOrder;
@@ -49,10 +48,6 @@ public class OrdersForm {
             rows = isSuppliersSide() ? ordering.received() : ordering.placed();
         }
         return rows;
-    }
-
-    public ListPage<PartOrder> page() {
-        return ListPage.of(rows(), here.pageNumber());
     }
 
     public List<SelectItem> supplies() {

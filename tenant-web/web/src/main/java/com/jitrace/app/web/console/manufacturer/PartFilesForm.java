@@ -5,12 +5,12 @@ import com.jitrace.app.supply.part.PartFiles;
 import com.jitrace.app.supply.part.Specifying;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ public class PartFilesForm {
 
     private String title = "";
     private String kind = SpecificationDocument.Kind.DRAWING.name();
-    private @Nullable Part file;
+    private @Nullable SentFile file;
     private @Nullable Optional<Specifying.Row> row;
     private @Nullable List<Row> rows;
 
@@ -94,7 +94,7 @@ public class PartFilesForm {
 
     /** Uploads the chosen file and adds it to the next version of the specification. */
     public @Nullable String add() {
-        Part chosen = file;
+        SentFile chosen = file;
         if (chosen == null || chosen.getSize() == 0) {
             return shell.refuse(shell.say("product.no-file"));
         } else if (title.isBlank() || title.length() > SpecificationDocument.TITLE_CHARACTERS_MAX) {
@@ -118,7 +118,7 @@ public class PartFilesForm {
         return save(next);
     }
 
-    private TakingFiles.Taking take(Part chosen) {
+    private TakingFiles.Taking take(SentFile chosen) {
         try (InputStream in = chosen.getInputStream()) {
             return files.take(in);
         } catch (IOException e) {
@@ -160,11 +160,11 @@ public class PartFilesForm {
         this.kind = kind == null ? "" : kind;
     }
 
-    public @Nullable Part getFile() {
+    public @Nullable SentFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable Part file) {
+    public void setFile(@Nullable SentFile file) {
         this.file = file;
     }
 }

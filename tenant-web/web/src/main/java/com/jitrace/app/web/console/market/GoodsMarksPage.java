@@ -4,9 +4,9 @@ import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsName;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.mark.MarkingGoods;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -24,7 +24,6 @@ public class GoodsMarksPage {
     private String namedBy = "";
     private String goods = "";
     private String words = "";
-    private @Nullable ListPage<MarkedGoods> page;
 
     private final MarkingGoods marking;
     private final Here here;
@@ -43,11 +42,8 @@ public class GoodsMarksPage {
         goods = here.text("code");
     }
 
-    public ListPage<MarkedGoods> page() {
-        if (page == null) {
-            page = marking.page(here.pageNumber());
-        }
-        return page;
+    public RowSource<MarkedGoods> rows() {
+        return marking::page;
     }
 
     public List<String> marks() {

@@ -3,18 +3,20 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.ListPage;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.Trees;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.primefaces.model.TreeNode;
 
 /** Shows the partners as a tree. */
 @Named
@@ -25,6 +27,7 @@ public class TiersPage {
     private final Here here;
     private final Shell shell;
     private @Nullable List<ListingTiers.TierRow> all;
+    private @Nullable TreeNode<ListingTiers.TierRow> tree;
     private final CurrentUser user;
 
     @Inject
@@ -43,13 +46,18 @@ public class TiersPage {
         return all;
     }
 
-    public ListPage<ListingTiers.TierRow> page() {
-        String wanted = Spelling.fold(here.text("q"));
-        return ListPage.of(
-                all().stream()
-                        .filter(row -> Spelling.fold(row.name()).contains(wanted))
-                        .toList(),
-                here.pageNumber());
+    /** The partners that have partners of their own, with those. */
+    public TreeNode<ListingTiers.TierRow> tree() {
+        if (tree == null) {
+            Set<String> parents =
+                    all().stream().map(ListingTiers.TierRow::parent).collect(Collectors.toSet());
+            tree = Trees.of(
+                    all().stream()
+                            .filter(row -> row.level() > 1 || parents.contains(row.party()))
+                            .toList(),
+                    ListingTiers.TierRow::level);
+        }
+        return tree;
     }
 
     /** Where it stands in the tree, in words. */
@@ -89,5 +97,10 @@ public class TiersPage {
         return all().stream()
                 .filter(row -> row.ofOwnBrand() && row.party().equals(here.text("partner")))
                 .toList();
+    }
+
+    /** Forms that list so many partners are made only when they are opened. */
+    public boolean isMany() {
+        return all().size() > ListQuery.PAGE_ROWS_MAX;
     }
 }

@@ -1,11 +1,12 @@
 package com.jitrace.app.web.console.passport;
 
-import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,10 +23,8 @@ public class PassportsPage {
     private final ListingPassports listing;
     private final Here here;
     private final Shell shell;
-    private @Nullable ListPage<ListingPassports.PassportRow> page;
     private @Nullable List<PassportAuthor> authors;
     private @Nullable List<ListingPassports.PassportRow> drafts;
-    private @Nullable Map<String, Integer> missing;
     private final TraceNames names;
 
     @Inject
@@ -36,14 +35,8 @@ public class PassportsPage {
         this.shell = shell;
     }
 
-    public ListPage<ListingPassports.PassportRow> page() {
-        if (page == null) {
-            page = ListPage.of(
-                    listing.count(here.text("q")),
-                    here.pageNumber(),
-                    offset -> listing.list(here.text("q"), offset, ListPage.ROWS_MAX));
-        }
-        return page;
+    public RowSource<PassportLine> rows() {
+        return query -> listing.page(query).load(this::lines);
     }
 
     public String about(ListingPassports.PassportRow row) {
@@ -92,18 +85,22 @@ public class PassportsPage {
 
     public List<ListingPassports.PassportRow> drafts() {
         if (drafts == null) {
-            drafts = listing.drafts(0, ListPage.ROWS_MAX);
+            drafts = listing.drafts(0, ListQuery.PAGE_ROWS_MAX);
         }
         return drafts;
     }
 
-    public String completeness(ListingPassports.PassportRow row) {
-        if (missing == null) {
-            missing = listing.missing(page().rows());
-        }
-        return Optional.ofNullable(missing.get(row.key()))
-                .map(count -> shell.say("passports.missing-short", count))
-                .orElse("");
+    public record PassportLine(ListingPassports.PassportRow passport, String completeness) {}
+
+    private List<PassportLine> lines(List<ListingPassports.PassportRow> rows) {
+        Map<String, Integer> missing = listing.missing(rows);
+        return rows.stream()
+                .map(row -> new PassportLine(
+                        row,
+                        Optional.ofNullable(missing.get(row.key()))
+                                .map(count -> shell.say("passports.missing-short", count))
+                                .orElse("")))
+                .toList();
     }
 
     public String author(ListingPassports.PassportRow row) {

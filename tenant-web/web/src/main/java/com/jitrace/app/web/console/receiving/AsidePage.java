@@ -5,10 +5,11 @@ import com.jitrace.app.supply.receiving.ListingWaitingParts;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.ListAddress;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What lies at the gates, with the decisions that end it. */
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AsidePage {
     private String words = "";
-    private @Nullable List<ListingWaitingParts.WaitingPart> rows;
 
     private final ListingWaitingParts listing;
     private final ClearingGates clearing;
@@ -38,25 +38,20 @@ public class AsidePage {
         this.here = here;
     }
 
-    public List<ListingWaitingParts.WaitingPart> rows() {
-        if (rows == null) {
-            rows = listing.page(here.pageNumber());
-        }
-        return rows;
-    }
-
-    public boolean isFull() {
-        return rows().size() == ListingWaitingParts.ROWS_MAX;
+    public RowSource<ListingWaitingParts.WaitingPart> rows() {
+        return listing::page;
     }
 
     /** The goods that the open dialog is about. */
     public String chosen() {
         String row = here.text("row");
-        return rows().stream()
-                .filter(one -> one.goods().equals(row) || one.scan().equals(row))
-                .map(one -> one.origin().part() + " · " + one.label())
-                .findFirst()
-                .orElse("");
+        return row.isEmpty()
+                ? ""
+                : listing.page(ListAddress.mainQuery(here)).rows().stream()
+                        .filter(one -> one.goods().equals(row) || one.scan().equals(row))
+                        .map(one -> one.origin().part() + " · " + one.label())
+                        .findFirst()
+                        .orElse("");
     }
 
     public @Nullable String letIn() {

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CapturesPage {
-    private static final int PAGES_MAX = 10_000;
 
-    private @Nullable List<HandlingOpenEvents.OpenDocument> documents;
     private @Nullable List<String> customers;
     private final HandlingOpenEvents handling;
     private final UnitOfWork unitOfWork;
@@ -35,15 +34,8 @@ public class CapturesPage {
         this.shell = shell;
     }
 
-    public List<HandlingOpenEvents.OpenDocument> documents() {
-        if (documents == null) {
-            documents = handling.list((Math.min(here.pageNumber(), PAGES_MAX) - 1) * HandlingOpenEvents.DOCUMENTS_MAX);
-        }
-        return documents;
-    }
-
-    public boolean hasMore() {
-        return documents().size() == HandlingOpenEvents.DOCUMENTS_MAX;
+    public RowSource<HandlingOpenEvents.OpenDocument> documents() {
+        return handling::page;
     }
 
     public List<String> customers() {

@@ -8,6 +8,7 @@ import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -21,10 +22,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class RoutesPage {
     private static final int FAULTS_SHOWN_MAX = 20;
-    private static final int PAGES_MAX = 10_000;
 
     private @Nullable List<Route> routes;
-    private @Nullable List<RouteReceipt> receipts;
     private @Nullable List<RouteKind> kinds;
     private @Nullable Boolean offered;
     private @Nullable Map<String, Long> failed;
@@ -92,20 +91,8 @@ public class RoutesPage {
         return route.state().ranAt() == 0 ? "new" : "ok";
     }
 
-    public List<RouteReceipt> receipts() {
-        if (receipts == null) {
-            receipts = chosen() == null
-                    ? List.of()
-                    : managing.receipts(
-                            here.text("id"),
-                            here.text("tab").equals("failed"),
-                            (Math.min(here.pageNumber(), PAGES_MAX) - 1) * ManagingRoutes.RECEIPTS_LISTED_MAX);
-        }
-        return receipts;
-    }
-
-    public boolean hasMore() {
-        return receipts().size() == ManagingRoutes.RECEIPTS_LISTED_MAX;
+    public RowSource<RouteReceipt> receipts() {
+        return query -> managing.receipts(here.text("id"), here.text("tab").equals("failed"), query);
     }
 
     public String lookOf(RouteReceipt receipt) {

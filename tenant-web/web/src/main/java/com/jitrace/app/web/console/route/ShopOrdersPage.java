@@ -4,9 +4,11 @@ import com.jitrace.app.exchange.route.order.PackingOrders;
 import com.jitrace.app.exchange.route.order.ShopOrder;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.PageWarnings;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,11 +19,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ShopOrdersPage {
-    private static final int PAGES_MAX = 10_000;
 
     private String codes = "";
     private String region = "";
-    private @Nullable List<ShopOrder> orders;
+    private @Nullable List<ShopOrder> chosen;
     private final PackingOrders packing;
     private final PageWarnings warnings;
     private final Here here;
@@ -35,29 +36,25 @@ public class ShopOrdersPage {
         this.shell = shell;
     }
 
-    /** A page of the list, or the one order that the address names. */
-    public List<ShopOrder> orders() {
-        if (orders == null) {
-            orders = here.text("id").isEmpty()
-                    ? packing.list(
-                            !here.text("tab").equals("packed"),
-                            here.text("q"),
-                            (Math.min(here.pageNumber(), PAGES_MAX) - 1) * PackingOrders.LISTED_MAX)
-                    : packing.find(here.text("id")).stream().toList();
-        }
-        return orders;
+    public RowSource<ShopOrder> orders() {
+        return query -> here.text("id").isEmpty()
+                ? packing.page(!here.text("tab").equals("packed"), query)
+                : ListRows.of(chosen(), query);
     }
 
-    public boolean hasMore() {
-        return orders().size() == PackingOrders.LISTED_MAX;
+    private List<ShopOrder> chosen() {
+        if (chosen == null) {
+            chosen = packing.find(here.text("id")).stream().toList();
+        }
+        return chosen;
     }
 
     public boolean isChosen() {
-        return !here.text("id").isEmpty() && !orders().isEmpty();
+        return !here.text("id").isEmpty() && !chosen().isEmpty();
     }
 
     public boolean needsRegion() {
-        return isChosen() && orders().getFirst().region().isEmpty();
+        return isChosen() && chosen().getFirst().region().isEmpty();
     }
 
     public String regionOf(ShopOrder order) {

@@ -5,8 +5,6 @@ import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.StaffingSites;
-import com.jitrace.app.organisation.tenancy.ListPage;
-import com.jitrace.app.text.Spelling;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -16,7 +14,6 @@ import jakarta.inject.Named;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the organisation's sites with their staff. */
@@ -30,7 +27,6 @@ public class SiteList {
     private final Shell shell;
     private @Nullable List<Site> all;
     private @Nullable Map<String, List<Team.Member>> staff;
-    private @Nullable ListPage<Site> page;
 
     @Inject
     SiteList(ManagingSites managing, StaffingSites staffing, Phrases phrases, Here here, Shell shell) {
@@ -48,23 +44,12 @@ public class SiteList {
         return all;
     }
 
-    public ListPage<Site> page() {
-        if (page == null) {
-            String wanted = Spelling.fold(here.text("q"));
-            page = ListPage.of(
-                    all().stream()
-                            .filter(site -> here.text("partner").isEmpty()
-                                    || site.party().equals(here.text("partner")))
-                            .filter(site -> wanted.isEmpty()
-                                    || Stream.of(site.name(), site.gln(), where(site), owner(site))
-                                            .anyMatch(
-                                                    text -> Spelling.fold(text).contains(wanted)))
-                            .sorted(Comparator.comparing(Site::closed)
-                                    .thenComparing(site -> !site.party().isEmpty()))
-                            .toList(),
-                    here.pageNumber());
-        }
-        return page;
+    public List<Site> rows() {
+        return all().stream()
+                .filter(site -> here.text("partner").isEmpty() || site.party().equals(here.text("partner")))
+                .sorted(Comparator.comparing(Site::closed)
+                        .thenComparing(site -> !site.party().isEmpty()))
+                .toList();
     }
 
     /** The site that the address names, for the dialogs; none or one. */

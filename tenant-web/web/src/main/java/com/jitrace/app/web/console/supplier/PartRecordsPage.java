@@ -10,6 +10,7 @@ import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
+import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.manufacturer.PartFilesForm;
 import jakarta.annotation.PostConstruct;
@@ -17,7 +18,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public class PartRecordsPage {
     private Map<String, String> values = new HashMap<>();
     private final PlaceForm place = new PlaceForm();
 
-    private @Nullable Part paper;
+    private @Nullable SentFile paper;
     private @Nullable List<Supplying.Offer> offers;
     private @Nullable List<PartFilesForm.Row> drawings;
 
@@ -129,7 +129,7 @@ public class PartRecordsPage {
 
     /** Uploads the certificate, if one was chosen; the record refers to it by its hash. */
     private Optional<String> certificateTrouble() {
-        Part chosen = paper;
+        SentFile chosen = paper;
         if (chosen == null || chosen.getSize() == 0) {
             return Optional.empty();
         }
@@ -253,11 +253,11 @@ public class PartRecordsPage {
         this.withDeviations = withDeviations;
     }
 
-    public @Nullable Part getPaper() {
+    public @Nullable SentFile getPaper() {
         return paper;
     }
 
-    public void setPaper(@Nullable Part paper) {
+    public void setPaper(@Nullable SentFile paper) {
         this.paper = paper;
     }
 }

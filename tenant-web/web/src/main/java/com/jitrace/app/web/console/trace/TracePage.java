@@ -11,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.Trees;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.primefaces.model.TreeNode;
 
 /** Shows the parts of an item, or everything that contains a part, lot or batch: as a drawing, as a table, and in numbers. */
 @Named
@@ -54,6 +56,7 @@ public class TracePage {
 
     // cached, because Faces asks for a list several times
     private @Nullable List<Step> way;
+    private @Nullable TreeNode<Row> tree;
     private @Nullable List<DecisionsView.Line> decisions;
     private @Nullable Map<Integer, ReadingWarnings.Warning> warnings;
     private @Nullable List<RecordsView.Row> recorded;
@@ -70,7 +73,7 @@ public class TracePage {
 
     public record Row(
             int level,
-            String indent,
+
             String what,
             String address,
             String count,
@@ -248,6 +251,13 @@ public class TracePage {
         return GenealogyDrawing.of(stops, heading(), shell.say("trace.twin"));
     }
 
+    public TreeNode<Row> tree() {
+        if (tree == null) {
+            tree = Trees.of(rows(), Row::level);
+        }
+        return tree;
+    }
+
     /** In the order of the drawing, depth first. */
     public List<Row> rows() {
         List<Node> nodes = trace().map(Trace::nodes).orElse(List.of());
@@ -273,7 +283,6 @@ public class TracePage {
         Node.Items items = node.content() instanceof Node.Items known ? known : null;
         return new Row(
                 node.depth() + 1,
-                "\u2014 ".repeat(node.depth()),
                 label(node),
                 address(node),
                 amount(node).orElseGet(() -> shell.number(node.content().count())),
@@ -318,8 +327,7 @@ public class TracePage {
     }
 
     private String deed(String key, PartUse.Deed deed, boolean sealed) {
-        return shell.say(
-                key, String.valueOf(deed.leaf()), shell.minute(deed.time()), sealed ? "" : names.party(deed.author()));
+        return shell.say(key, shell.minute(deed.time()), sealed ? "" : names.party(deed.author()));
     }
 
     private String address(Node node) {

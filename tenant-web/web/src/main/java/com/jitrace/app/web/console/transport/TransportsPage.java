@@ -9,12 +9,14 @@ import com.jitrace.app.goods.transport.ListingTransports;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.VisibleTransport;
 import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.flow.WayMap;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -31,7 +33,6 @@ public class TransportsPage {
     private static final int POINTS_LISTED_MAX = 10;
     private static final int RANGES_SHOWN_MAX = 10;
 
-    private @Nullable List<Transport> rows;
     private @Nullable List<ListingTransports.TransportWay> chosen;
     private @Nullable List<WayMap> maps;
 
@@ -50,22 +51,13 @@ public class TransportsPage {
         this.clock = clock;
     }
 
-    public List<Transport> rows() {
-        if (rows == null) {
-            int offset = (int) Math.min(Integer.MAX_VALUE, (here.pageNumber() - 1L) * ListingTransports.ROWS_MAX);
-            rows = ItemNumbers.read(here.text("q"))
-                    .filter(ItemNumbers::isOne)
-                    .map(item -> listing.of(Pieces.of(item.ref(), item.first(), item.last())))
-                    .filter(found -> !found.isEmpty())
-                    .orElseGet(() -> listing.list(here.text("q"), false, offset).stream()
-                            .map(VisibleTransport::transport)
-                            .toList());
-        }
-        return rows;
-    }
-
-    public boolean hasMore() {
-        return rows().size() == ListingTransports.ROWS_MAX;
+    public RowSource<Transport> rows() {
+        return query -> ItemNumbers.read(query.text())
+                .filter(ItemNumbers::isOne)
+                .map(item -> listing.of(Pieces.of(item.ref(), item.first(), item.last())))
+                .filter(found -> !found.isEmpty())
+                .map(found -> ListRows.of(found, query))
+                .orElseGet(() -> listing.page(query).map(VisibleTransport::transport));
     }
 
     /** The one that the address names, or none. */

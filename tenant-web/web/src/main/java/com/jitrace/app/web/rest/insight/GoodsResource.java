@@ -100,7 +100,7 @@ public class GoodsResource {
             @Context UriInfo address) {
         int wanted = Slice.number("page", page, 1);
         GoodsFilter filter = new GoodsFilter(text, product, holder, place.toUpperCase(Locale.ROOT), stage(stage));
-        ListPage<GoodsRow> found = listing.page(filter, ListingGoods.Sorting.NEWEST, wanted);
+        ListPage<GoodsRow> found = listing.page(filter, wanted);
         // for a page that does not exist the list gives the nearest one, which a program would count twice
         List<GoodsRow> rows = found.number() == wanted ? found.rows() : List.of();
         Response.ResponseBuilder answer =

@@ -1,0 +1,73 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The printed lot numbers of goods that the caller has found in the signed-in organisation's read model. Only their brand knows every lot. */
+@ApplicationScoped
+public class KnownLots {
+    private static final String GROUP = "ref, custodian, addressee, IF(status = 'sold', region, place), status";
+
+    private record GroupLot(GoodsGroup group, String lot) {}
+
+    private final Databases databases;
+    private final KnownNames names;
+
+    @Inject
+    KnownLots(Databases databases, KnownNames names) {
+        this.databases = databases;
+        this.names = names;
+    }
+
+    /** @param index from 0 */
+    public Optional<String> of(String ref, int index) {
+        Sql lot = Sql.of(
+                "SELECT lot FROM rm_run WHERE ref = ? AND first_index <= ? ORDER BY first_index DESC LIMIT 1",
+                ref,
+                index);
+        return names.products(List.of(ref)).values().stream()
+                .flatMap(product ->
+                        databases
+                                .read(product.brand(), session -> Lots.labels(session, lot.texts(session)))
+                                .values()
+                                .stream())
+                .findFirst();
+    }
+
+    /** @param products of the groups' batches */
+    public Map<GoodsGroup, Set<String>> among(List<GoodsGroup> groups, Map<String, KnownNames.BatchProduct> products) {
+        Map<GoodsGroup, Set<String>> all = new HashMap<>();
+        List<String> states = groups.stream().map(GoodsGroup::status).distinct().toList();
+        products.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
+                .forEach((brand, refs) -> {
+                    Sql runs = Sql.of("rm_run WHERE ref IN (?) AND status IN (?)", refs, states);
+                    List<GroupLot> found = read(brand, runs);
+                    Set<String> ids = found.stream().map(GroupLot::lot).collect(Collectors.toSet());
+                    Map<String, String> labels = databases.read(brand, session -> Lots.labels(session, ids));
+                    found.forEach(one -> Optional.ofNullable(labels.get(one.lot()))
+                            .ifPresent(all.computeIfAbsent(one.group(), group -> new TreeSet<>())::add));
+                });
+        return all;
+    }
+
+    private List<GroupLot> read(OrganisationId brand, Sql runs) {
+        return databases.read(
+                brand,
+                session -> Sql.of("SELECT DISTINCT " + GROUP + ", lot FROM ? AND lot <> ''", runs)
+                        .list(session, row -> new GroupLot(ListingGoods.group(row), row.getString(6))));
+    }
+}

@@ -1,0 +1,31 @@
+package com.jitrace.app.organisation.listing;
+
+/**
+ * What a person asks of a list.
+ *
+ * @param text to search for, or ""
+ * @param sort a column's name; "" or an unknown name gives the list's usual order
+ * @param page from 1
+ */
+public record ListQuery(String text, String sort, boolean descending, int page, int rowsMax) {
+    public static final int PAGE_ROWS_MAX = 50;
+    public static final ListQuery FIRST_PAGE = page(1);
+
+    public static ListQuery page(int number) {
+        return new ListQuery("", "", false, number, PAGE_ROWS_MAX);
+    }
+
+    public ListQuery sortedBy(String column, boolean down) {
+        return new ListQuery(text, column, down, page, rowsMax);
+    }
+
+    /** The same rows from the beginning, without pages. */
+    public ListQuery upTo(int rows) {
+        return new ListQuery(text, sort, descending, 1, rows);
+    }
+
+    /** The rows before the page, or before the nearest one that exists. */
+    int offset(long total) {
+        return (int) (Math.clamp(page - 1L, 0L, Math.max(0, total - 1) / rowsMax) * rowsMax);
+    }
+}

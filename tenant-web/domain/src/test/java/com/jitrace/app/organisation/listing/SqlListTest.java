@@ -1,0 +1,105 @@
+package com.jitrace.app.organisation.listing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.consumer.campaign.RunningCampaigns;
+import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.exchange.route.ManagingRoutes;
+import com.jitrace.app.exchange.route.order.PackingOrders;
+import com.jitrace.app.exchange.webhook.ListingWebhooks;
+import com.jitrace.app.goods.adoption.ListingAdoptions;
+import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.mark.MarkingGoods;
+import com.jitrace.app.goods.nfc.TaggingItems;
+import com.jitrace.app.goods.printing.ReadingPrints;
+import com.jitrace.app.goods.translation.TranslatingPhrases;
+import com.jitrace.app.goods.transport.ListingTransports;
+import com.jitrace.app.insight.industry.ListingFindings;
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.organisation.account.ReadingSecurityLog;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.passport.reading.ListingPassports;
+import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class SqlListTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final List<Function<ListQuery, ListRows<?>>> LISTS = List.of(
+            APPLICATION.the(RunningCampaigns.class)::page,
+            APPLICATION.the(TranslatingPhrases.class)::page,
+            APPLICATION.the(DatingLots.class)::page,
+            APPLICATION.the(ListingFindings.class)::page,
+            APPLICATION.the(TaggingItems.class)::page,
+            APPLICATION.the(ListingPassports.class)::page,
+            APPLICATION.the(ListingDespatches.class)::page,
+            APPLICATION.the(ListingTransports.class)::page,
+            APPLICATION.the(ListingAdoptions.class)::page,
+            APPLICATION.the(ReadingPrints.class)::page,
+            APPLICATION.the(HandlingOpenEvents.class)::page,
+            APPLICATION.the(ListingWaitingParts.class)::page,
+            APPLICATION.the(MarkingGoods.class)::page,
+            APPLICATION.the(ListingUnits.class)::page,
+            APPLICATION.the(ListingProducts.class)::products,
+            query -> APPLICATION.the(ListingProducts.class).orders("", query),
+            query -> APPLICATION.the(ListingGoods.class).list(GoodsFilter.of(GoodsFilter.Stage.CURRENT), query),
+            query -> APPLICATION.the(ListingAlerts.class).page(AlertFilter.OPEN, query),
+            query -> APPLICATION.the(HandlingReports.class).page(ReportFilter.ALL, query),
+            query -> APPLICATION.the(ReadingSecurityLog.class).page("", query),
+            query -> APPLICATION.the(PackingOrders.class).page(true, query),
+            query -> APPLICATION.the(ManagingRoutes.class).receipts("", false, query),
+            query -> APPLICATION.the(ListingWebhooks.class).log("", Optional.empty(), query));
+
+    private final TestChannel wine = TestChannel.of("Sorted wine");
+
+    @Test
+    void theDatabaseTakesEachOrderOfEachListAndAnyText() {
+        for (Function<ListQuery, ListRows<?>> list : LISTS) {
+            ListRows<?> usual =
+                    asAdministrator(() -> list.apply(new ListQuery("酒'%?", "1; DROP", true, Integer.MAX_VALUE, 5)));
+            assertThat(usual.sortable()).isNotEmpty();
+            for (String column : usual.sortable()) {
+                ListRows<?> sorted = asAdministrator(() ->
+                        list.apply(ListQuery.FIRST_PAGE.sortedBy(column, true).upTo(5)));
+                assertThat(asAdministrator(() -> sorted.rows().size()))
+                        .as(column)
+                        .isEqualTo(Math.min(5, sorted.total()));
+            }
+        }
+    }
+
+    @Test
+    void pagesKeepTheirOrderAndTheirRowsWhileTheListGrows() {
+        TestChannel.of("Paged b");
+        TestChannel.of("Paged c");
+        TestChannel.of("Paged a");
+        ListingProducts products = APPLICATION.the(ListingProducts.class);
+        ListRows<String> first = wine.asBrand(() -> products.products(new ListQuery("paged", "product", true, 1, 2)))
+                .map(row -> row.product().name());
+        ListRows<?> beyond = wine.asBrand(() -> products.products(new ListQuery("paged", "product", true, 9, 2)));
+        TestChannel.of("Paged d");
+
+        assertThat(wine.asBrand(first::rows)).containsExactly("Paged c", "Paged b");
+        assertThat(first.total()).isEqualTo(3);
+        assertThat(beyond.offset()).isEqualTo(2);
+    }
+
+    private <T> T asAdministrator(Supplier<T> work) {
+        return wine.brand().as(Role.BRAND_ADMIN, work);
+    }
+}

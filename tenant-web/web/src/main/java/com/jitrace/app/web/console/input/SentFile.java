@@ -1,0 +1,44 @@
+package com.jitrace.app.web.console.input;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+
+/** An uploaded file that waits for its form. It can be read once; its disk space is freed then, or when the process ends. */
+public final class SentFile {
+    private final FileChannel content;
+    private final long size;
+
+    SentFile(InputStream upload) throws IOException {
+        content = FileChannel.open(
+                Files.createTempFile("jitrace-upload", ""),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+        try {
+            size = upload.transferTo(Channels.newOutputStream(content));
+        } catch (IOException e) {
+            content.close();
+            throw e;
+        }
+    }
+
+    public long getSize() {
+        return size;
+    }
+
+    public InputStream getInputStream() throws IOException {
+        return Channels.newInputStream(content.position(0));
+    }
+
+    boolean isUnread() {
+        return content.isOpen();
+    }
+
+    void discard() throws IOException {
+        content.close();
+    }
+}

@@ -1,0 +1,37 @@
+package com.jitrace.app.web.console.list;
+
+import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.text.Language;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.net.URI;
+import java.util.List;
+
+/** @param address of the page with its filters, like "/console/goods.xhtml?q=wine" */
+record ExportOrder(String address, String list, List<String> columns, SheetFormat format, Language language) {
+    static ExportOrder of(CanonicalJson json) {
+        return new ExportOrder(
+                json.text("address"),
+                json.text("list"),
+                json.texts("columns"),
+                SheetFormat.valueOf(json.text("format")),
+                Language.named(json.text("language")).orElseThrow());
+    }
+
+    CanonicalJson json() {
+        return CanonicalJson.EMPTY
+                .with("address", address)
+                .with("list", list)
+                .with("columns", columns)
+                .with("format", format.name())
+                .with("language", language.tag());
+    }
+
+    String path() {
+        return URI.create(address).getPath();
+    }
+
+    String fileName() {
+        String page = path().replace("/console/", "").replace(".xhtml", "");
+        return format.fileName(page.equals(list) ? page : page + "-" + list);
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.web.console.list;
+
+import com.jitrace.app.insight.export.ExportingLists;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.ExternalContext;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Sends a short list or its ticked rows as a file, and orders a job for a long one. */
+@RequestScoped
+class ListExports {
+    private static final Pattern ASKED = Pattern.compile("([a-z]+)\\.(csv|xlsx)");
+
+    private final PageLists lists;
+    private final ExportingLists exporting;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    ListExports(PageLists lists, ExportingLists exporting, CurrentUser user, Here here, Shell shell) {
+        this.lists = lists;
+        this.exporting = exporting;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    void answer(FacesContext faces, String parameter) throws IOException {
+        Matcher asked = ASKED.matcher(parameter);
+        Optional<ListModel> offered = asked.matches() ? lists.offered(asked.group(1)) : Optional.empty();
+        if (offered.isEmpty()) {
+            return;
+        }
+        ListModel list = offered.get();
+        ExportOrder order = new ExportOrder(
+                here.address(),
+                asked.group(1),
+                list.exportedColumns(),
+                SheetFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
+                shell.text().language());
+        List<String> ticked = here.texts(PageLists.TICKED);
+        boolean asJob = faces.isPostback() && !user.required().has(Role.AUDITOR);
+        int rowsMax = asJob ? ExportingLists.ROWS_MAX : ExportingLists.ROWS_AT_ONCE_MAX;
+        if (list.withKeys(ticked).size() != ticked.size()) {
+            shell.refuse(shell.say("list.changed"));
+        } else if (!ticked.isEmpty()) {
+            send(faces, list, order, list.withKeys(ticked));
+        } else if (list.total() > rowsMax) {
+            shell.refuse(shell.say("list.too-long", rowsMax));
+        } else if (asJob) {
+            exporting.order(order.fileName(), order.json(), list.total());
+            faces.getApplication()
+                    .getNavigationHandler()
+                    .handleNavigation(faces, null, shell.go("jobs", "list.export-started", list.total()));
+        } else {
+            send(
+                    faces,
+                    list,
+                    order,
+                    list.reader()
+                            .read(list.query().upTo(ExportingLists.ROWS_MAX))
+                            .rows());
+        }
+    }
+
+    /** The file is complete before its first byte is sent, so that a failure cannot look like a short list. */
+    private void send(FacesContext faces, ListModel list, ExportOrder order, List<?> rows) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        list.reader().export(file, order.format(), order.columns(), rows.stream());
+        exporting.log(order.fileName());
+        ExternalContext response = faces.getExternalContext();
+        response.setResponseContentType(order.format().mediaType());
+        response.setResponseHeader("Content-Disposition", "attachment; filename=\"" + order.fileName() + "\"");
+        response.setResponseContentLength(file.size());
+        file.writeTo(response.getResponseOutputStream());
+        faces.responseComplete();
+    }
+}

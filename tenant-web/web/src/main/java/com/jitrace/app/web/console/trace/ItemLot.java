@@ -1,0 +1,35 @@
+package com.jitrace.app.web.console.trace;
+
+import com.jitrace.app.insight.stock.KnownLots;
+import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** The lot on an item's page. */
+@Named
+@RequestScoped
+public class ItemLot {
+    private @Nullable String label;
+    private final ItemViewPage page;
+    private final KnownLots lots;
+
+    @Inject
+    ItemLot(ItemViewPage page, KnownLots lots) {
+        this.page = page;
+        this.lots = lots;
+    }
+
+    /** Its printed number, or "". */
+    public String label() {
+        if (label == null) {
+            label = page.isItem()
+                    ? ItemNumbers.read(page.number())
+                            .flatMap(item -> lots.of(item.ref(), item.first()))
+                            .orElse("")
+                    : "";
+        }
+        return label;
+    }
+}
