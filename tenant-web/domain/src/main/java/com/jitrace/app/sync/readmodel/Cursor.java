@@ -28,7 +28,7 @@ public class Cursor {
         this.rightsHeight = rightsHeight;
     }
 
-    static Cursor read(Session session) {
+    public static Cursor read(Session session) {
         return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", ONLY)
                 .list(session, row -> new Cursor(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .getFirst();

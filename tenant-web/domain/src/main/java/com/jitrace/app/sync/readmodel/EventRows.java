@@ -24,8 +24,8 @@ public record EventRows(Session session) {
 
     private static final int SHORT_ITEMS_MAX = 1 << (BITS_PER_LEVEL * (LONG_LEVEL_MIN - 1));
 
-    record MovedItems(long leafIndex, String ref, int firstIndex, int lastIndex) {
-        boolean areFew() {
+    public record MovedItems(long leafIndex, String ref, int firstIndex, int lastIndex) {
+        public boolean areFew() {
             return lastIndex - firstIndex < SHORT_ITEMS_MAX;
         }
     }
@@ -44,12 +44,12 @@ public record EventRows(Session session) {
     }
 
     /** The long steps that concern any of these items, oldest first. */
-    List<ItemEvent> longSteps(String ref, Run.Span items, int rowsMax) {
+    public List<ItemEvent> longSteps(String ref, Run.Span items, int rowsMax) {
         return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
     }
 
     /** The items of the short steps in or just before this span. */
-    List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
+    public List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_item) WHERE ref = ? AND first_index BETWEEN ? AND ? AND last_index - first_index < ? LIMIT ?",
                         ref,
@@ -61,7 +61,7 @@ public record EventRows(Session session) {
     }
 
     /** The items of the steps after a log index, in its order. */
-    List<MovedItems> movedAfter(long leaf, int rowsMax) {
+    public List<MovedItems> movedAfter(long leaf, int rowsMax) {
         return Sql.of(
                         "SELECT leaf_index, ref, first_index, last_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
                         leaf,

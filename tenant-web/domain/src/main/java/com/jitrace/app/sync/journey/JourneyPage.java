@@ -1,5 +1,11 @@
-package com.jitrace.app.sync.readmodel;
+package com.jitrace.app.sync.journey;
 
+import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
