@@ -38,6 +38,11 @@ public record MonthlyReport(
             return new Scans(checks + more.checks, items + more.items, supplied + more.supplied);
         }
 
+        /** The rate as a number, for sorting and files; 0 when nothing was supplied. */
+        public double percent() {
+            return supplied > 0 ? Math.round(10_000.0 * items / supplied) / 100.0 : 0;
+        }
+
         /** A dash when nothing was supplied. */
         public String rate(Texts text) {
             NumberFormat percent =

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,16 +18,18 @@ public class MonthlyPage {
     private @Nullable MonthlyReport report;
     private final ReadingMonthlyReports reading;
     private final Shell shell;
+    private final Here here;
 
     @Inject
-    MonthlyPage(ReadingMonthlyReports reading, Shell shell) {
+    MonthlyPage(ReadingMonthlyReports reading, Shell shell, Here here) {
+        this.here = here;
         this.reading = reading;
         this.shell = shell;
     }
 
     public MonthlyReport report() {
         if (report == null) {
-            report = reading.read(shell.parameter("of"), shell.text());
+            report = reading.read(here.text("of"), shell.text());
         }
         return report;
     }
