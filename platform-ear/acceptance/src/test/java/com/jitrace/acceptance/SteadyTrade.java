@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 
 /** Twenty scans a second of a good and a recalled item, as pages and JSON, and a till that sells, until it is closed. */
 final class SteadyTrade implements AutoCloseable {
-    private static final int SCAN_EACH_MILLIS = 50;
+    /** Twenty take half a core of a node that has just started; lower it to try the setup on a busy machine. */
+    private static final int SCANS_A_SECOND = Integer.getInteger("scans", 20);
+
     private static final int SALE_EACH_MILLIS = 1_000;
     private static final Pattern STATE = Pattern.compile("(?:data-state=|\"state\":)\"([A-Z_]+)\"");
 
@@ -48,7 +50,7 @@ final class SteadyTrade implements AutoCloseable {
                             scan(isGood ? "good" : "recalled", url + (isGood ? good : recalled), number % 4 < 2);
                         },
                         0,
-                        SCAN_EACH_MILLIS,
+                        1_000 / SCANS_A_SECOND,
                         TimeUnit.MILLISECONDS),
                 timer.scheduleWithFixedDelay(
                         () -> sell(url, apiKey, forSale.get(sold.size())), 0, SALE_EACH_MILLIS, TimeUnit.MILLISECONDS));
@@ -58,9 +60,9 @@ final class SteadyTrade implements AutoCloseable {
         phase = next;
     }
 
-    /** Returns when this many further scans were sent. */
-    void awaitScans(int more) {
-        int wanted = scans.size() + more;
+    /** Returns when the scans of so many seconds were sent. */
+    void awaitScans(int seconds) {
+        int wanted = scans.size() + seconds * SCANS_A_SECOND;
         assertThat(Deadline.await(Duration.ofMinutes(3), () -> scans.size() >= wanted))
                 .isTrue();
     }

@@ -14,6 +14,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
+import org.hibernate.exception.JDBCConnectionException;
 
 /**
  * Reports whether requests can be served: the database answers, the organisations' keys open, and the node has caught up and has not halted. A
@@ -55,6 +56,13 @@ public class Ready implements HealthCheck {
         }
         try (DatabaseDeadline deadline = limit.forReading()) {
             return examine();
+        } catch (JDBCConnectionException e) {
+            return HealthCheckResponse.named("jitrace")
+                    .withData(
+                            "database",
+                            "does not answer: " + e.getSQLException().getMessage())
+                    .down()
+                    .build();
         }
     }
 

@@ -56,9 +56,14 @@ public final class DatabaseDeadline implements AutoCloseable {
         current().ifPresent(deadline -> deadline.inTransaction = open);
     }
 
-    Connection borrow(int server, ServerPool pool) throws SQLException {
-        if (failedServers.get(server)) {
-            throw new NoConnection("database server " + server + " has just failed");
+    boolean hasFailed(int server) {
+        return failedServers.get(server);
+    }
+
+    /** Its exception is unchecked, because Hibernate would write two lines to the log for each scan. */
+    Connection borrow(int server, ServerPool pool) {
+        if (hasFailed(server)) {
+            throw new NoConnection("database server " + server + " has just failed").unchecked();
         }
         try {
             Connection connection = pool.borrowWithin(limit);
@@ -70,7 +75,7 @@ public final class DatabaseDeadline implements AutoCloseable {
             return limited(server, connection);
         } catch (SQLException e) {
             failedServers.set(server);
-            throw e;
+            throw new NoConnection(String.valueOf(e.getMessage()), e).unchecked();
         }
     }
 

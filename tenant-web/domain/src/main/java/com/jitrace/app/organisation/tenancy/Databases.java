@@ -57,14 +57,14 @@ public class Databases {
 
     /** Runs the work in the organisation's own database; commits when it returns and rolls back when it throws. */
     public <T> T of(OrganisationId organisation, Function<Session, T> work) {
-        return finish(onItsServer(organisation, placement -> within(organisation, placement, work)));
+        return finish(onItsServer(organisation, countsAsUse.get(), placement -> within(organisation, placement, work)));
     }
 
     /** A move takes the tables away from the old server first. So work that is sent there fails as a whole, and is repeated on the new one. */
-    private <T> T onItsServer(OrganisationId organisation, Function<Placement, T> work) {
+    private <T> T onItsServer(OrganisationId organisation, boolean marksAsUsed, Function<Placement, T> work) {
         commitHeldChanges();
         while (true) {
-            Placement placement = opening.open(organisation, countsAsUse.get());
+            Placement placement = opening.open(organisation, marksAsUsed);
             try {
                 return work.apply(placement);
             } catch (RuntimeException e) {
@@ -80,7 +80,9 @@ public class Databases {
      * at its own time. The work must change nothing.
      */
     public <T> T read(OrganisationId organisation, Function<Session, T> queries) {
-        return onItsServer(organisation, placement -> read(organisations, placement, queries));
+        // a scan must not wait for the commit of the mark; the counting of its check sets that
+        boolean marksAsUsed = countsAsUse.get() && DatabaseDeadline.current().isEmpty();
+        return onItsServer(organisation, marksAsUsed, placement -> read(organisations, placement, queries));
     }
 
     /** The same in the control database. */

@@ -56,6 +56,12 @@ class OpeningDatabases {
 
     /** Forgets the placement and asks the control database. Throws while a move is running. */
     boolean hasMoved(OrganisationId organisation, Placement placement) {
+        if (DatabaseDeadline.current()
+                .filter(deadline -> deadline.hasFailed(DatabaseServers.FIRST))
+                .isPresent()) {
+            // it cannot be asked, and opening the database again would add to an overload
+            return false;
+        }
         opened.remove(organisation, placement);
         return !placements.read(organisation).equals(placement);
     }

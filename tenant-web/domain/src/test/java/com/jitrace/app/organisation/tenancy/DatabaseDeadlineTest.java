@@ -34,7 +34,7 @@ class DatabaseDeadlineTest {
     void afterOneWaitForASilentServerRequestsFailAtOnceUntilItAnswers() throws Exception {
         for (DatabaseDeadline.Limit limit : List.of(SHORT, LONG)) {
             try (DatabaseDeadline deadline = limit.forReading()) {
-                assertThatThrownBy(() -> provider.getConnection(CONTROL)).hasMessageContaining("does not answer");
+                assertThatThrownBy(() -> provider.getConnection(CONTROL)).hasStackTraceContaining("does not answer");
             }
         }
 
@@ -58,7 +58,7 @@ class DatabaseDeadlineTest {
                     .hasRootCauseInstanceOf(SocketTimeoutException.class);
             provider.releaseConnection(CONTROL, connection);
 
-            assertThatThrownBy(() -> provider.getConnection(CONTROL)).hasMessageContaining("has just failed");
+            assertThatThrownBy(() -> provider.getConnection(CONTROL)).hasStackTraceContaining("has just failed");
         }
     }
 
