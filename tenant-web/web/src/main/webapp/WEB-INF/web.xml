@@ -17,7 +17,7 @@
   <context-param><param-name>primefaces.UPLOADER</param-name><param-value>native</param-value></context-param>
 
   <filter><filter-name>measures</filter-name><filter-class>com.jitrace.app.web.monitoring.MeasuringRequests</filter-class></filter>
-  <filter><filter-name>deadline</filter-name><filter-class>com.jitrace.app.web.security.PublicDeadlineFilter</filter-class></filter>
+  <filter><filter-name>deadline</filter-name><filter-class>com.jitrace.app.web.monitoring.PublicDeadlineFilter</filter-class></filter>
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
   <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>

@@ -12,7 +12,7 @@ import java.util.logging.Logger;
 
 /**
  * Closes the HTTP port of Payara Micro as the first step of a stop, so that a proxy asks another node. Payara would close it last, and answer 500
- * while it takes the application down. It has no public interface for this, so its classes are called by name; {@code AvailabilityIT} tests them.
+ * while it takes the application down. It has no public interface for this, so its classes are called by name.
  */
 @ApplicationScoped
 class ClosingPort implements BackgroundWorker {

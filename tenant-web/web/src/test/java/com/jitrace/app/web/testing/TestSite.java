@@ -1,10 +1,10 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.security.Idempotency;
-import com.jitrace.app.web.security.PublicDeadlineFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.signin.ProjectionFilter;

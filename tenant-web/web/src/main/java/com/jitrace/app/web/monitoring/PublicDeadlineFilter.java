@@ -1,4 +1,4 @@
-package com.jitrace.app.web.security;
+package com.jitrace.app.web.monitoring;
 
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import jakarta.inject.Inject;
