@@ -69,7 +69,7 @@ class LargeBrandIT {
             products.xhtml?q=wine&page=100 | Wine 4999
             codes.xhtml | 1–50 of 5,00
             codes.xhtml?page=100 | 4,951–5,000 of
-            partners.xhtml?page=6 | Partner 298
+            partners.xhtml?page=6 | 251–300 of 30
             recalls.xhtml | in force
             search.xhtml?q=wine+12 | Wine 1200
             pulse | /""";

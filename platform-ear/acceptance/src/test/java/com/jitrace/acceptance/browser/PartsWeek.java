@@ -261,8 +261,8 @@ final class PartsWeek {
                 .shown("week-let-in")
                 .click("letin")
                 .isTold("An administrator decides");
-        assertThat(admin.follow("Typing error").page().getByTestId("approval-what"))
-                .containsText(SEAL + ", thickness 25.00 mm");
+        assertThat(admin.open("tasks").page().getByTestId("approval-what")).containsText(SEAL + ", thickness 25.00 mm");
+        assertThat(admin.page().getByTestId("approval-what")).containsText("Typing error");
         admin.click("approve").isTold("Approved");
         assertThat(go(clerk, "home").click("news").page().locator("main"))
                 .containsText(" no. " + (GateDay.MISMEASURED + 1) + " in although");
