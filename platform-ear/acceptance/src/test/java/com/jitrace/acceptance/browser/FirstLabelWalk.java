@@ -18,6 +18,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -118,7 +119,11 @@ record FirstLabelWalk(PublicSite site, Browser browser) {
     private static void readTheReportAndItsTopic(Desk lea) throws IOException {
         Page page = DeskSteps.go(lea, "monthly").inEachLook("first-monthly").page();
         assertThat(page.getByTestId("summary")).containsText("Scan rate: ");
+        String month = page.getByTestId("month")
+                .selectOption(new SelectOption().setIndex(2))
+                .getFirst();
         Download pdf = page.waitForDownload(() -> tabTo(page, "monthly-pdf").press("Enter"));
+        assertThat(pdf.suggestedFilename()).isEqualTo("report-" + month + ".pdf");
         assertThat(Files.readString(pdf.path(), StandardCharsets.ISO_8859_1)).startsWith("%PDF");
         try (Page manual = page.waitForPopup(() -> lea.click("manual"))) {
             manual.waitForLoadState();
