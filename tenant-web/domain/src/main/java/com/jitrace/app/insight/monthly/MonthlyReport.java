@@ -5,6 +5,7 @@ import java.text.NumberFormat;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A brand's month, worded in one language. Each list has its largest line first.
@@ -38,9 +39,9 @@ public record MonthlyReport(
             return new Scans(checks + more.checks, items + more.items, supplied + more.supplied);
         }
 
-        /** The rate as a number, for sorting and files; 0 when nothing was supplied. */
-        public double percent() {
-            return supplied > 0 ? Math.round(10_000.0 * items / supplied) / 100.0 : 0;
+        /** The rate as a number, for sorting and files; null when nothing was supplied. */
+        public @Nullable Double percent() {
+            return supplied > 0 ? Math.round(10_000.0 * items / supplied) / 100.0 : null;
         }
 
         /** A dash when nothing was supplied. */
