@@ -31,7 +31,7 @@ public record LotDays(Optional<LocalDate> made, Optional<LocalDate> expires, Opt
     }
 
     /** By the fields of a {@link LotForm}; "" for a missing day. */
-    Map<String, String> texts() {
+    public Map<String, String> texts() {
         return Map.of(LotForm.MADE, text(made), LotForm.EXPIRES, text(expires), LotForm.BEST_BEFORE, text(bestBefore));
     }
 
