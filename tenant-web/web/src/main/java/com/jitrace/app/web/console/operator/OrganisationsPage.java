@@ -46,8 +46,8 @@ public class OrganisationsPage {
             String kind,
             String domain,
             String since,
-            String licensed,
-            String left,
+            @Nullable Long licensed,
+            @Nullable Long left,
             String alone) {}
 
     public List<Row> all() {
@@ -70,8 +70,8 @@ public class OrganisationsPage {
                 organisation.kind().name(),
                 organisation.domain(),
                 shell.minute(organisation.createdAt()),
-                organisation.kind() == Organisation.Kind.BRAND ? shell.number(sum.granted()) : "",
-                organisation.kind() == Organisation.Kind.BRAND ? shell.number(sum.left()) : "",
+                organisation.kind() == Organisation.Kind.BRAND ? sum.granted() : null,
+                organisation.kind() == Organisation.Kind.BRAND ? sum.left() : null,
                 alone);
     }
 
