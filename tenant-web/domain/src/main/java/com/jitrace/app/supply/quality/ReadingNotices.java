@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.ImpactSummary;
 import com.jitrace.app.supply.trace.TracingParts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -88,5 +89,12 @@ public class ReadingNotices {
     /** Where the goods of a notice are built in now, in numbers, as far as this organisation may see it. */
     public ImpactSummary reach(View view) {
         return tracing.readReach(view.goods().origin(view.notice().about()));
+    }
+
+    /** The number of those that this organisation can still handle. */
+    public long readOpenCount() {
+        return databases.of(
+                user.required().organisation(),
+                Sql.of("SELECT COUNT(*) FROM quality_notice WHERE state NOT IN ('GIVEN', 'CLOSED')")::number);
     }
 }

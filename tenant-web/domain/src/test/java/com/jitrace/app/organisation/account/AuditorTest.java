@@ -66,6 +66,7 @@ class AuditorTest {
                         "readBack",
                         "readEnd",
                         "readForward",
+                        "readOpenCount",
                         "readReach",
                         "readRecall",
                         "readWay",
