@@ -61,7 +61,7 @@ final class LotWalk {
         Locator row = row(brand, "6 cases");
         String pallet = row.getByTestId("unit-label").innerText();
         assertThat(brand.page().getByTestId("record-goods").first())
-                .hasText(batch + " · 36 items · Case or pallet " + pallet);
+                .hasText("Brut Réserve · " + batch + " · 36 items · Case or pallet " + pallet);
         brand.click(row.getByTestId("row"))
                 .chooseLabel("rows-to", site.partnerName())
                 .click("rows-ship")
@@ -135,7 +135,7 @@ final class LotWalk {
                 .containsPattern("Bavaria, Germany\\s+20\\s")
                 .containsPattern(site.partnerName() + "\\s+16\\b");
         brand.fill("confirmation", LOT).click("recall").isTold("can now approve");
-        assertThat(brand.page().getByTestId("recall-waiting")).containsText("Recall " + LOT);
+        assertThat(brand.page().getByTestId("recall-waiting")).containsText("Recall " + LOT + " · Brut Réserve");
         assertThat(office.brandAt("tasks").page().locator("main")).containsText("Glass splinters / 可能含有玻璃碎片");
         assertThat(brand.page().getByTestId("approve")).hasCount(0);
         office.approve();

@@ -18,9 +18,11 @@ class RecallRequests {
     private final TwoPersons persons;
     private final Documents documents;
     private final RecallSubjects subjects;
+    private final RecalledProducts products;
 
     @Inject
-    RecallRequests(TwoPersons persons, Documents documents, RecallSubjects subjects) {
+    RecallRequests(TwoPersons persons, Documents documents, RecallSubjects subjects, RecalledProducts products) {
+        this.products = products;
         this.persons = persons;
         this.documents = documents;
         this.subjects = subjects;
@@ -51,7 +53,11 @@ class RecallRequests {
                 .filter(request ->
                         request.isWaiting() && List.of("recall", "recall.lift").contains(request.kind()))
                 .map(request -> new Recalling.Requested(
-                        request.kind(), request.subject(), request.askedByName(), request.askedAt()))
+                        request.kind(),
+                        request.subject(),
+                        products.read(request),
+                        request.askedByName(),
+                        request.askedAt()))
                 .toList();
     }
 }

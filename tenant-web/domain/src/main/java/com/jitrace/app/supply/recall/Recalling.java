@@ -161,10 +161,16 @@ public class Recalling {
      * @param scope the goods for which it is in force, or was if it is lifted
      */
     public record Published(
-            long id, Scope scope, String subject, Optional<RecallNotice> notice, long at, boolean lifted) {}
+            long id,
+            Scope scope,
+            String subject,
+            List<String> products,
+            Optional<RecallNotice> notice,
+            long at,
+            boolean lifted) {}
 
     /** @param kind recall or recall.lift */
-    public record Requested(String kind, String subject, String by, long at) {}
+    public record Requested(String kind, String subject, List<String> products, String by, long at) {}
 
     /** The requests for a recall, or for its end, that wait for a second administrator; newest first. */
     public List<Requested> waiting() {
@@ -186,6 +192,7 @@ public class Recalling {
                 flags.getFirst().leafIndex(),
                 scope,
                 subjects.subject(session, scope),
+                RecalledProducts.names(session, List.of(scope)),
                 requests.notice(session, flags.getFirst().doc()),
                 flags.getFirst().blockTime(),
                 inForce.isEmpty());

@@ -62,7 +62,11 @@ class RecallingTest {
         assertThat(lots).hasSize(2);
         assertThat(items(lots)).isEqualTo(6);
 
-        recall(lots);
+        Recalling.Asking asking = wine.asBrand(() -> recalling.ask(lots, new RecallNotice("Glass", "Bring it back")));
+        assertThat(wine.asBrand(recalling::waiting))
+                .extracting(Recalling.Requested::products)
+                .contains(List.of("Magnum of one tank", "Wine of one tank"));
+        approve(asking);
         assertThat(recalled(wine, 59, 64)).containsExactly(60, 61, 62, 63);
         assertThat(recalled(magnum, 59, 64)).containsExactly(60, 61);
         approve(wine.asBrand(() -> recalling.askToLift(recalling.toLift(lots))));
@@ -85,6 +89,9 @@ class RecallingTest {
                 .isEqualTo(4);
 
         recall(ofPallet);
+        assertThat(wine.asBrand(recalling::published).subList(0, ofPallet.size()))
+                .extracting(Recalling.Published::products)
+                .containsOnly(List.of("Wine of one tank"));
 
         assertThat(recalled(wine, 0, 12)).hasSize(12).doesNotContain(12);
         approve(wine.asBrand(() -> recalling.askToLift(recalling.toLift(ofPallet))));

@@ -11,6 +11,7 @@ import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the goods of the newest records. */
@@ -23,6 +24,7 @@ public class RecordWords {
     private final Phrases phrases;
     private final Shell shell;
     private @Nullable Map<Long, RecordedGoods.About> all;
+    private Map<String, String> products = Map.of();
 
     @Inject
     RecordWords(RecordedGoods recorded, Submissions submissions, HomePage home, Phrases phrases, Shell shell) {
@@ -33,7 +35,7 @@ public class RecordWords {
         this.shell = shell;
     }
 
-    /** Like "7F3KQ · 600 items · Case or pallet 0950…", or "". */
+    /** Like "Brut · 7F3KQ · 600 items · Case or pallet 0950…", or "". */
     public String goods(Submissions.Row row) {
         if (all == null) {
             all = home.isMovingGoods()
@@ -41,10 +43,19 @@ public class RecordWords {
                             .map(Submissions.Row::id)
                             .toList())
                     : Map.of();
+            products = phrases.products(
+                    all.values().stream().flatMap(one -> one.batches().stream()).toList());
         }
         RecordedGoods.About about = all.get(row.id());
         List<String> parts = new ArrayList<>();
         if (about != null && about.items() > 0) {
+            List<String> names = about.batches().stream()
+                    .flatMap(batch -> Stream.ofNullable(products.get(batch)))
+                    .distinct()
+                    .toList();
+            if (!names.isEmpty()) {
+                parts.add(phrases.some(names));
+            }
             parts.add(phrases.some(about.batches()));
             parts.add(shell.say("insight.items", about.items()));
         }

@@ -16,6 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Puts parties, places, times and authorisations into the page's language. */
@@ -45,6 +46,13 @@ public class Phrases {
         return id.isEmpty()
                 ? shell.organisation()
                 : names.parties().getOrDefault(id, shell.say("insight.other-partner"));
+    }
+
+    /** The names of these batches' products, by the batch. */
+    public Map<String, String> products(List<String> batches) {
+        return names.products(batches).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().name()));
     }
 
     /** "" for "". */

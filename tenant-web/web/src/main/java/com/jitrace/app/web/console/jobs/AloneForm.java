@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovingAlone;
 import com.jitrace.app.organisation.approval.Decidable;
+import com.jitrace.app.web.console.layout.ApprovalWords;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -25,9 +26,11 @@ public class AloneForm implements WorkWaiting {
     private final CurrentUser user;
     private final Here here;
     private final Shell shell;
+    private final ApprovalWords words;
 
     @Inject
-    AloneForm(ApprovingAlone approving, CurrentUser user, Here here, Shell shell) {
+    AloneForm(ApprovingAlone approving, CurrentUser user, Here here, Shell shell, ApprovalWords words) {
+        this.words = words;
         this.approving = approving;
         this.user = user;
         this.here = here;
@@ -62,7 +65,7 @@ public class AloneForm implements WorkWaiting {
     public List<Todo> forPerson(SignedIn who) {
         return waiting().stream()
                 .map(one -> new Todo(
-                        shell.say(one.covered() ? "home.decide" : "alone.needs-second", shell.asked(one.request())),
+                        shell.say(one.covered() ? "home.decide" : "alone.needs-second", words.asked(one.request())),
                         "/console/tasks.xhtml"))
                 .toList();
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.jobs;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.web.console.layout.ApprovalWords;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,9 +20,11 @@ public class ApprovalsPage {
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
+    private final ApprovalWords words;
 
     @Inject
-    ApprovalsPage(TwoPersons twoPersons, CurrentUser user, Shell shell) {
+    ApprovalsPage(TwoPersons twoPersons, CurrentUser user, Shell shell, ApprovalWords words) {
+        this.words = words;
         this.twoPersons = twoPersons;
         this.user = user;
         this.shell = shell;
@@ -87,7 +90,7 @@ public class ApprovalsPage {
         String state = request.state().name().toLowerCase(Locale.ROOT);
         return new Row(
                 request.id(),
-                shell.asked(request),
+                words.asked(request),
                 request.askedByName(),
                 request.askedAt(),
                 state,

@@ -18,9 +18,16 @@ class OpenTasks {
     private final HandlingReports reports;
     private final Instance<WorkWaiting> waiting;
     private final Shell shell;
+    private final ApprovalWords words;
 
     @Inject
-    OpenTasks(TwoPersons persons, HandlingReports reports, Instance<WorkWaiting> waiting, Shell shell) {
+    OpenTasks(
+            TwoPersons persons,
+            HandlingReports reports,
+            Instance<WorkWaiting> waiting,
+            Shell shell,
+            ApprovalWords words) {
+        this.words = words;
         this.persons = persons;
         this.reports = reports;
         this.waiting = waiting;
@@ -32,7 +39,7 @@ class OpenTasks {
         List<Todo> all = new ArrayList<>();
         persons.waitingFor(who)
                 .forEach(request ->
-                        all.add(new Todo(shell.say("home.decide", shell.asked(request)), "/console/tasks.xhtml")));
+                        all.add(new Todo(shell.say("home.decide", words.asked(request)), "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
         long unread = readsReports ? reports.waiting() : 0;
         if (unread > 0) {

@@ -3,7 +3,6 @@ package com.jitrace.app.web.console.layout;
 import com.jitrace.app.insight.stock.OwnTrade;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
@@ -90,15 +89,6 @@ public class Shell {
     /** Items that a use case names as {@code 7F3KQ/11}, counted from 1. */
     public String items(String names) {
         return ItemNumbers.forPeople(names, text());
-    }
-
-    /** What a request asks for. The request to let a part in names it as programs do. */
-    public String asked(ApprovalRequest request) {
-        Object[] words = request.words();
-        if (request.kind().equals("receiving.override")) {
-            words[0] = items(request.subject());
-        }
-        return say(request.textKey(), words);
     }
 
     /** The page on which the signed-in person moves goods. */

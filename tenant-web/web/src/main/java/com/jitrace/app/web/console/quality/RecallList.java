@@ -53,6 +53,10 @@ public class RecallList {
         return recall.notice().map(notice -> notice.in(shell.text()).reason()).orElse("");
     }
 
+    public String products(Recalling.Published recall) {
+        return String.join("; ", recall.products());
+    }
+
     public List<Recalling.Requested> waiting() {
         if (waiting == null) {
             waiting = recalling.waiting();
