@@ -251,7 +251,12 @@ public final class SocketPeers implements Peers {
                 if (length < 1 || length > Wire.MESSAGE_BYTES_MAX) {
                     throw new IOException("a message of " + length + " bytes");
                 }
-                hand(listener, name, Wire.decode(in.readNBytes(length)));
+                byte[] message = in.readNBytes(length);
+                if (socket.isClosed()) {
+                    // a read that began before the close can still return what was sent after it
+                    return;
+                }
+                hand(listener, name, Wire.decode(message));
             }
         } catch (EOFException e) {
             LOG.log(Level.DEBUG, "a peer hung up", e);
