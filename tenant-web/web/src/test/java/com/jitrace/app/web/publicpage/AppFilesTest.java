@@ -50,7 +50,9 @@ class AppFilesTest {
         assertThat(Files.readString(APP.resolve("worker.js")))
                 .contains(scripts().stream()
                         .map(script -> script.getFileName().toString().replace(".js", ""))
-                        .filter(name -> !Set.of("worker", "code-reader").contains(name))
+                        // the browser stores a worker together with the scripts that it imports
+                        .filter(name ->
+                                !Set.of("worker", "push-renewal", "code-reader").contains(name))
                         .map(name -> "'" + name + "'")
                         .toList());
     }
