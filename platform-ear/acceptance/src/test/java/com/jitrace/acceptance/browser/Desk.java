@@ -44,6 +44,10 @@ final class Desk implements AutoCloseable {
             axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], iframes: false})
               .then(({violations}) => violations.map(rule => rule.id + ' ' + rule.nodes[0].html))""";
 
+    /** PrimeFaces makes its widgets when jQuery is ready, which can be after the page has loaded. */
+    private static final String WIDGETS_MADE =
+            "new Promise(done => window.jQuery ? jQuery(() => setTimeout(done)) : done())";
+
     private static final int CLICKS_TO_SIGHT_MAX = 4;
 
     private final BrowserContext context;
@@ -313,6 +317,8 @@ final class Desk implements AutoCloseable {
 
     /** Runs axe in the page itself: {@link AxeBuilder#analyze} loads it anew and opens a second page for each check. */
     static List<String> violations(Page page) {
+        page.waitForLoadState();
+        page.evaluate(WIDGETS_MADE);
         List<String> found = new ArrayList<>();
         for (Frame frame : page.frames()) {
             if (!Boolean.TRUE.equals(frame.evaluate("'axe' in window"))) {
