@@ -16,6 +16,9 @@
     init(settings) {
       this._super(settings);
       this.panel.on('mousedown', event => event.preventDefault());
+      this.jq.on('focusout', ({ relatedTarget }) => {
+        if (!this.jq[0].contains(relatedTarget)) this.hide();
+      });
       if (!this.cfg.forceSelection) return;
       // Dictation and the clipboard's menu change a text without a key.
       this.suppressInput = false;
@@ -68,6 +71,8 @@
           .join(': '),
         'aria-describedby': `${this.status.id} ${input.getAttribute('aria-describedby') ?? ''}`.trim(),
       });
+      // PrimeFaces takes the focus away when a key opens the choice of files.
+      this.chooseButton.on('keydown', () => this.chooseButton[0].focus());
       this.report('empty', '');
     },
     async check(chosen, send) {

@@ -100,8 +100,22 @@
     if (again.closest('.ui-paginator') && !document.activeElement.matches(':focus-visible')) again.closest('.list').scrollIntoView();
   };
 
+  // The parts are busy from a change of the filters until the answer to the last change is shown.
+  let changes = 0;
+  let answered = 0;
+  const markBusy = state => document.querySelectorAll('main [data-live]').forEach(part => Object.assign(part, { ariaBusy: state }));
+  const beginChange = () => {
+    markBusy('true');
+    return ++changes;
+  };
+  const endChange = number => {
+    answered = Math.max(answered, number);
+    markBusy(answered < changes ? 'true' : null);
+  };
+
   let shownQuery = location.search;
   const change = (parameters, remember) => {
+    const number = beginChange();
     const address = new URL(app.dataset.here, location.href);
     Object.entries(parameters).forEach(([name, value]) =>
       value ? address.searchParams.set(name, value) : address.searchParams.delete(name),
@@ -110,7 +124,9 @@
     history[remember ? 'pushState' : 'replaceState'](null, '', app.dataset.here);
     shownQuery = location.search;
     // The page itself says why it cannot be fetched, unless the user is leaving it.
-    load().then(renewWithFocus, () => leaving || location.assign(app.dataset.here));
+    load()
+      .then(renewWithFocus, () => leaving || location.assign(app.dataset.here))
+      .finally(() => endChange(number));
   };
   let leaving = false;
   addEventListener('beforeunload', () => {
@@ -125,6 +141,7 @@
     const form = event.target.closest('form[data-filters]');
     if (!form) return;
     event.preventDefault();
+    beginChange();
     clearTimeout(later);
     const values = [...form.elements].map(field => [field.name, field.matches('[type=checkbox]:not(:checked)') ? '' : field.value]);
     later = setTimeout(

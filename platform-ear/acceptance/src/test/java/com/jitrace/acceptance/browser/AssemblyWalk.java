@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Running;
+import com.microsoft.playwright.Keyboard;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +84,21 @@ final class AssemblyWalk {
         assertThat(page.getByTestId("trace-row")).hasCount(3);
         assertThat(page.getByTestId("trace-table")).containsText(ShaftSupplyWalk.NAME);
         assertThat(page.locator("main svg")).not().hasCount(0);
+        useTheTreeByKeyboard(page);
         new DossierWalk(site, folder).walk(admin);
+    }
+
+    private static void useTheTreeByKeyboard(Page page) {
+        Locator nodes = page.locator(".ui-treenode-content");
+        Keyboard keys = DeskSteps.tabTo(nodes.first());
+        keys.press("ArrowLeft");
+        assertThat(nodes.last()).isHidden();
+        keys.press("ArrowRight");
+        assertThat(nodes.last()).isVisible();
+        keys.press("ArrowDown");
+        assertThat(nodes.nth(1)).isFocused();
+        DeskSteps.tabTo(nodes.locator("a").last()).press("Tab");
+        assertThat(page.locator(".ui-tree:focus-within")).hasCount(0);
     }
 
     void holdAndRecall() throws IOException {

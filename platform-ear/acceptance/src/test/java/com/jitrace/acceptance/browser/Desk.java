@@ -27,9 +27,11 @@ import java.util.List;
 /** A signed-in user at the console, in a browser context of its own. It collects the errors of scripts and styles on the pages. */
 final class Desk implements AutoCloseable {
     private static final double FINAL_MILLIS = 180_000;
+    private static final double STEP_MILLIS_MAX = 60_000;
     /** What a person clicks next to get an element in sight, as a selector; "" when it is in sight. */
     private static final String WAY_TO = """
-            element => {
+            ([element]) => {
+              if (!element) return '';
               if (document.querySelector('dialog[open]')?.contains(element) === false) return 'dialog[open] [data-closes]';
               const dialog = element.closest('dialog:not([open])');
               if (dialog) return `[data-opens="${dialog.id}"]`;
@@ -40,13 +42,17 @@ final class Desk implements AutoCloseable {
               return `#${ofAct.closest('form').id} [name=act][value=${ofAct.dataset.for.split(' ')[0]}]`;
             }""";
 
+    /** Findings are checked again if the page replaced a part meanwhile, because axe then measures elements that are gone. */
     private static final String VIOLATIONS = """
-            axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], iframes: false})
-              .then(({violations}) => violations.map(rule => rule.id + ' ' + rule.nodes[0].html))""";
-
-    /** PrimeFaces makes its widgets when jQuery is ready, which can be after the page has loaded. */
-    private static final String WIDGETS_MADE =
-            "new Promise(done => window.jQuery ? jQuery(() => setTimeout(done)) : done())";
+            async () => {
+              const runOnly = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+              for (let runsLeft = 5; ; runsLeft--) {
+                const parts = [...document.querySelectorAll('[data-live]')];
+                const {violations} = await axe.run({runOnly, resultTypes: ['violations'], iframes: false});
+                if (!violations.length || !runsLeft || parts.every(part => part.isConnected))
+                  return violations.map(rule => rule.id + ' ' + rule.nodes[0].html);
+              }
+            }""";
 
     private static final int CLICKS_TO_SIGHT_MAX = 4;
 
@@ -62,6 +68,7 @@ final class Desk implements AutoCloseable {
                         .setLocale("en")
                         .setIgnoreHTTPSErrors(site.url().startsWith("https:")) // self-signed in tests
                         .setAcceptDownloads(true));
+        context.setDefaultTimeout(STEP_MILLIS_MAX);
         page = context.newPage();
         page.onPageError(broken::add);
         page.onConsoleMessage(message -> {
@@ -101,6 +108,7 @@ final class Desk implements AutoCloseable {
         desk.page.getByTestId("password").fill(password);
         desk.click("sign-in");
         assertThat(desk.page.getByTestId("who")).isVisible();
+        desk.page.waitForLoadState();
         return desk;
     }
 
@@ -139,9 +147,9 @@ final class Desk implements AutoCloseable {
 
     /** The element, after opening the dialog or the fold that it is in, or choosing the act that it belongs to. */
     Locator inSight(Locator element) {
-        page.waitForLoadState();
+        PageReadiness.await(element);
         for (int clicks = 0; clicks < CLICKS_TO_SIGHT_MAX; clicks++) {
-            String next = String.valueOf(element.evaluate(WAY_TO));
+            String next = String.valueOf(element.evaluateAll(WAY_TO));
             if (next.isEmpty()) {
                 break;
             }
@@ -205,6 +213,7 @@ final class Desk implements AutoCloseable {
     Locator suggestion(Locator field, String typed) {
         assertThat(field).hasAttribute("aria-autocomplete", "list");
         field.fill(typed);
+        PageReadiness.await(page);
         return page.locator(".ui-autocomplete-item:visible").first();
     }
 
@@ -216,7 +225,8 @@ final class Desk implements AutoCloseable {
         Locator field = inSight(page.getByTestId(id));
         Locator idle = page.locator("[data-upload]:not([data-upload=sending])")
                 .filter(new Locator.FilterOptions().setHas(field));
-        idle.waitFor();
+        // the widget takes the file a moment later, and its earlier state must not count as the outcome
+        idle.evaluate("widget => { delete widget.dataset.upload; }");
         field.setInputFiles(file);
         idle.waitFor();
         return this;
@@ -240,11 +250,13 @@ final class Desk implements AutoCloseable {
 
     Desk isTold(String words) {
         assertThat(page.getByTestId("notice")).containsText(words);
+        page.waitForLoadState();
         return this;
     }
 
     Desk isRefused(String words) {
         assertThat(page.getByTestId("errors")).containsText(words);
+        page.waitForLoadState();
         return this;
     }
 
@@ -317,8 +329,7 @@ final class Desk implements AutoCloseable {
 
     /** Runs axe in the page itself: {@link AxeBuilder#analyze} loads it anew and opens a second page for each check. */
     static List<String> violations(Page page) {
-        page.waitForLoadState();
-        page.evaluate(WIDGETS_MADE);
+        PageReadiness.await(page);
         List<String> found = new ArrayList<>();
         for (Frame frame : page.frames()) {
             if (!Boolean.TRUE.equals(frame.evaluate("'axe' in window"))) {

@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.process.Deadline;
@@ -7,7 +8,9 @@ import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,7 +59,7 @@ final class DeskSteps {
     static Keyboard tabTo(Locator element) {
         Page page = element.page();
         element.waitFor();
-        page.waitForLoadState();
+        PageReadiness.await(page);
         for (int tabs = 0;
                 !Boolean.TRUE.equals(element.evaluateAll("all => all.includes(document.activeElement)"));
                 tabs++) {
@@ -64,5 +67,14 @@ final class DeskSteps {
             page.keyboard().press("Tab");
         }
         return page.keyboard();
+    }
+
+    /** Chooses a file in the open dialog with the keyboard, which must keep its place. */
+    static void uploadByKeyboard(Page page, String name, String csv) {
+        Locator button = page.locator("dialog[open] .ui-fileupload-choose");
+        page.waitForFileChooser(() -> tabTo(button).press("Enter"))
+                .setFiles(new FilePayload(name, "text/csv", csv.getBytes(StandardCharsets.UTF_8)));
+        page.locator("dialog[open] [data-upload=sent]").waitFor();
+        assertThat(button).isFocused();
     }
 }

@@ -21,15 +21,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Every page and dialog of each role and of visitors, in both languages and themes, at 390 and 1280 pixels; {@code
  * target/screenshots/every-page.html} shows them all. The small size sees each of them once, as the other walks do not: Chinese, dark and narrow.
+ * The middle size, or {@code -Dpages.wide=1}, sees them in English, light and wide.
  */
 class EveryPageIT {
     private static final boolean ALL = TestSize.of("pages.all", 1, 0) == 1;
+    private static final boolean WIDE = TestSize.of("pages.wide", 0, 1, 0) == 1;
+    private static final List<Integer> WIDTHS = chosen(1280, 390);
     private static final Path SHOTS = Path.of("target/screenshots");
     private static final List<String> ROLES =
             List.of("brand-admin", "brand-user", "distributor", "supplier", "brand-clerk", "operator", "auditor");
@@ -83,6 +87,8 @@ class EveryPageIT {
             new StringBuilder("<!DOCTYPE html><meta charset=utf-8><style>img{height:320px;margin:4px}</style>");
     private int views;
 
+    @Tag("always")
+    @Tag("deep-app")
     @Test
     void noPageHasAFindingOfAxeScrollsSidewaysOrLogsAnError() throws IOException {
         OpenedThings things = new OpenedThings(site);
@@ -161,6 +167,7 @@ class EveryPageIT {
                 faults.add(role + " " + message.location() + ": " + message.text());
             }
         });
+        page.setViewportSize(WIDTHS.getFirst(), 800);
         Deque<String> open = new ArrayDeque<>(outsideTheMenu);
         attributes(page, "[data-pages]", "data-pages")
                 .flatMap(pages -> Stream.of(pages.split(" ")))
@@ -170,8 +177,8 @@ class EveryPageIT {
             String address = open.remove();
             String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
             if (seen.add((ALL || List.of("home", "quality").contains(kind) ? role : "") + kind)) {
-                for (String language : ALL ? List.of("en", "zh-CN") : List.of("zh-CN")) {
-                    for (String theme : ALL ? List.of("light", "dark") : List.of("dark")) {
+                for (String language : chosen("en", "zh-CN")) {
+                    for (String theme : chosen("light", "dark")) {
                         assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang="
                                                 + language + "&theme=" + theme)
                                         .status())
@@ -186,6 +193,10 @@ class EveryPageIT {
                 attributes(page, FURTHER, "href").forEach(open::add);
             }
         }
+    }
+
+    private static <T> List<T> chosen(T wide, T narrow) {
+        return ALL ? List.of(wide, narrow) : List.of(WIDE ? wide : narrow);
     }
 
     private static Stream<String> attributes(Page page, String selector, String name) {
@@ -208,7 +219,7 @@ class EveryPageIT {
     }
 
     private void look(Page page, String name) {
-        for (int width : ALL ? List.of(1280, 390) : List.of(390)) {
+        for (int width : WIDTHS) {
             String view = name + "-" + width;
             page.setViewportSize(width, 800);
             Desk.violations(page).forEach(violation -> faults.add(view + ": " + violation));

@@ -57,7 +57,7 @@ class GuidePicturesIT {
                 Page page = desk.page();
                 page.setViewportSize(WIDTH, HEIGHT);
                 page.navigate(site.url() + "/console/" + shot.page() + ".xhtml");
-                assertThat(page.locator("h1")).isVisible();
+                PageReadiness.await(page.locator("h1"));
                 page.screenshot(new Page.ScreenshotOptions().setPath(folder.resolve(shot.picture() + ".png")));
             }
         }
@@ -78,7 +78,7 @@ class GuidePicturesIT {
             phone.page().navigate(site.item("MATCH"));
             String verdict = image(phone.page());
             brand.page().setViewportSize(MAP_WIDTH, HEIGHT);
-            brand.open("flows");
+            PageReadiness.await(brand.open("flows").page());
             Locator story = tour.page().getByTestId("story-owner");
             phone.open(story.locator("a").getAttribute("href"))
                     .page()

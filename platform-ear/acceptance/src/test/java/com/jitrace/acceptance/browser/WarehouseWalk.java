@@ -104,17 +104,18 @@ final class WarehouseWalk {
             tabTo(page, "nav-tasks").press("Enter");
             assertThat(page.getByTestId("approval-what").first())
                     .containsText("Export 20 of 20 codes of batch " + batch);
+            assertThat(page.getByTestId("alert-count")).hasText(Pattern.compile("^[1-9][0-9]*$"));
             tabTo(page, "approve").press("Enter");
             desk.isTold("Approved.");
-            page.waitForLoadState();
             page.keyboard().type("/" + batch + " 3\n");
             assertThat(page.getByTestId("item-number")).hasText(batch + " 3");
             tabTo(page, "nav-goods").press("Enter");
+            page.waitForURL("**/goods.xhtml");
             tabTo(page, "filter-q").type(batch);
             assertThat(page.getByTestId("row")).hasCount(1);
             tabTo(page, "row").type(" \n");
             tabTo(page, "rows-to").type("Nord");
-            page.locator(".ui-autocomplete-item:visible").waitFor();
+            PageReadiness.await(page);
             page.keyboard().press("Enter");
             tabTo(page, "rows-ship").press("Enter");
             desk.isTold("20 items are recorded as shipped");
