@@ -28,4 +28,7 @@ INSERT INTO rm_holding SELECT ref, custodian, addressee, place, status, product,
 INSERT INTO rm_sale SELECT at DIV 86400000, ref, custodian, place, product, 20 FROM g WHERE k > 5;
 INSERT INTO check_day (epoch_day, product_id, place, checks) SELECT at DIV 86400000, product, place, 1 + i % 9 FROM g;
 INSERT INTO item_check_sum (ref, item_index, checks) SELECT ref, k * 20, 1 + i % 9 FROM g;
-ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum;
+SELECT MIN(stage) INTO @stage FROM item_check_day;
+INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)
+SELECT ref, k * 20, at DIV 86400000, @stage, place, FALSE, 1 + i % 9, 0, 0 FROM g;
+ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum, item_check_day;

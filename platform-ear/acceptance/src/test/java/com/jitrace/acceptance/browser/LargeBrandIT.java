@@ -23,6 +23,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -91,7 +94,10 @@ class LargeBrandIT {
             partners.xhtml?sort=-partner | Partner 299
             partners.xhtml?q=partner+29 | Partner 299
             numbers.xhtml?tab=product&sort=-name | Wine 4999
-            numbers.xhtml?tab=product&q=4999 | Wine 4999""";
+            numbers.xhtml?tab=product&q=4999 | Wine 4999
+            monthly.xhtml?of=MONTH | 1–50 of
+            monthly.xhtml?of=MONTH&products.sort=-name | Wine 49
+            monthly.xhtml?of=MONTH&products.q=4999 | Wine 4999""";
 
     @Test
     void everyListAnswersInTimeAndNoListOfTheInterfaceIsCutInSilence() throws IOException, SQLException {
@@ -144,12 +150,16 @@ class LargeBrandIT {
 
     /** The pages take turns, so that the warming of the server and the noise of the machine meet them alike. */
     private static Map<String, Long> measure(DemoSite site, String cookies) throws IOException {
+        // the month with most of the rows, which span the last 29 days
+        String month =
+                YearMonth.from(LocalDate.now(ZoneOffset.UTC).minusDays(15)).toString();
         Map<String, List<Long>> times = new LinkedHashMap<>();
         for (int visit = 0; visit < VISITS; visit++) {
             for (String line : (PAGES + "\n" + ARRANGED).lines().toList()) {
                 String[] page = line.split(" \\| ");
                 long begun = System.nanoTime();
-                String shown = site.send(HttpRequest.newBuilder(URI.create(site.url() + "/console/" + page[0]))
+                String shown = site.send(HttpRequest.newBuilder(
+                                        URI.create(site.url() + "/console/" + page[0].replace("MONTH", month)))
                                 .version(HttpClient.Version.HTTP_1_1)
                                 .header("Cookie", cookies))
                         .body();
@@ -161,18 +171,18 @@ class LargeBrandIT {
         Map<String, Long> medians = new LinkedHashMap<>();
         times.forEach((page, millis) -> {
             long median = millis.stream().sorted().toList().get(VISITS / 2);
-            System.out.println(
-                    "large brand: " + page + ": median " + median + " ms, slowest " + Collections.max(millis));
+            System.out.println("large brand: " + page + ": median " + median + " ms, first " + millis.getFirst()
+                    + ", slowest after it " + Collections.max(millis.subList(1, VISITS)));
             medians.put(page, median);
         });
         return medians;
     }
 
     private static double timesMax(String page) {
-        if (page.matches("(home|numbers).*")) {
+        if (page.startsWith("home")) {
             return OVERVIEW_TIMES_MAX;
         }
-        return ARRANGED.contains(page + " |") ? ARRANGED_TIMES_MAX : LIST_TIMES_MAX;
+        return page.startsWith("numbers") || ARRANGED.contains(page + " |") ? ARRANGED_TIMES_MAX : LIST_TIMES_MAX;
     }
 
     private static void exportGoods(Desk desk) throws IOException {
@@ -201,8 +211,11 @@ class LargeBrandIT {
         long begun = System.nanoTime();
         desk.click(file).isTold("The export of 100,000 rows has started");
         page.mouse().move(0, 0);
-        Locator link = page.locator("a[download='" + file + "']");
-        link.waitFor(new Locator.WaitForOptions().setTimeout(EXPORT_MILLIS_MAX));
+        Locator job = DeskSteps.row(desk, file);
+        job.locator("[data-state=done], [data-state=failed]")
+                .waitFor(new Locator.WaitForOptions().setTimeout(EXPORT_MILLIS_MAX));
+        Locator link = job.getByTestId("job-result");
+        assertThat(link.count()).as(job.innerText()).isOne();
         System.out.println("large brand: " + file + " after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
         return page.waitForDownload(link::click).path();
     }

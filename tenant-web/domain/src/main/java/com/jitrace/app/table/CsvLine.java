@@ -2,9 +2,14 @@ package com.jitrace.app.table;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Writes lines of CSV (RFC 4180). */
 public final class CsvLine {
+    private static final Pattern NEGATIVE = Pattern.compile("-[0-9]+(\\.[0-9]+)?");
+    private static final Pattern FORMULA = Pattern.compile("[=+\\-@\\t\\r]");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\\r\\n]");
+
     private CsvLine() {}
 
     /** One line with its end. A spreadsheet cannot take any cell for a formula. */
@@ -14,13 +19,13 @@ public final class CsvLine {
 
     /** The same, but negative numbers stay numbers. */
     public static String withNumbers(List<String> cells) {
-        return line(cells, cell -> cell.matches("-[0-9]+(\\.[0-9]+)?"));
+        return line(cells, NEGATIVE.asMatchPredicate());
     }
 
     private static String line(List<String> cells, Predicate<String> harmless) {
         List<String> quoted = cells.stream()
-                .map(cell -> !harmless.test(cell) && cell.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + cell : cell)
-                .map(cell -> cell.matches("(?s).*[\",\\r\\n].*") || cell.isEmpty()
+                .map(cell -> FORMULA.matcher(cell).lookingAt() && !harmless.test(cell) ? "'" + cell : cell)
+                .map(cell -> NEEDS_QUOTES.matcher(cell).find() || cell.isEmpty()
                         ? '"' + cell.replace("\"", "\"\"") + '"'
                         : cell)
                 .toList();

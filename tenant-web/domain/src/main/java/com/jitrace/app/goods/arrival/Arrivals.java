@@ -18,14 +18,33 @@ import org.hibernate.Session;
  *
  * @param table the name of the sums in the caller's query
  * @param now milliseconds since 1970
+ * @param silent the ids of the silent partners, for {@code IN (?)}
+ * @param confirmed the same for the receivers of deliveries that the brand has confirmed
  */
-public record Arrivals(String table, long now) {
+public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
     /** These hold no secrets, and go whole into the organisation's export. */
     public static final List<String> EXPORTED_TABLES = List.of("delivery_confirmation");
 
     private static final Sql SILENT = PartnerRows.silentUnless(Holdings.hasHeldGoods("p.party_id"));
 
+    private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
+
     private record Territory(String toParty, String regions) {}
+
+    public Arrivals(String table, long now) {
+        this(table, now, SILENT, CONFIRMED);
+    }
+
+    /** The same with the partners read beforehand, which is faster in a query over all goods. */
+    public Arrivals prepared(Session session) {
+        return new Arrivals(table, now, ids(session, silent), ids(session, confirmed));
+    }
+
+    /** An empty list would become NULL, and so would its negation. */
+    private static Sql ids(Session session, Sql query) {
+        List<String> ids = query.texts(session);
+        return Sql.of("?", ids.isEmpty() ? List.of("") : ids);
+    }
 
     public static Set<String> silentPartners(Session session) {
         return Set.copyOf(SILENT.texts(session));
@@ -34,9 +53,9 @@ public record Arrivals(String table, long now) {
     /** A confirmation ends when more items join its row, because it says nothing about those. */
     public Sql isDelivered() {
         return Sql.of("""
-                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR EXISTS (SELECT 1 FROM delivery_confirmation c
+                (@.addressee <> '' AND (@.due <= ? AND @.addressee IN (?) OR @.addressee IN (?) AND EXISTS (SELECT 1 FROM delivery_confirmation c
                   WHERE c.addressee = @.addressee AND c.ref = @.ref AND c.custodian = @.custodian AND c.place = @.place
-                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, SILENT);
+                  AND c.items >= @.items AND c.confirmed_at >= @.since)))""".replace("@", table), now, silent, confirmed);
     }
 
     public Sql isOnTheWay() {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists partners as a tree: all of them for a brand, and for a distributor those below it. */
@@ -68,8 +69,8 @@ public class ListingTiers {
     /** What one brand's database says about its partners. */
     private record Directory(
             String brand,
-            List<Partner> partners,
-            List<CertifiedAuthorisation> lasting,
+            Map<String, List<Partner>> byParent,
+            Map<String, List<CertifiedAuthorisation>> lasting,
             Map<String, Long> sites,
             Map<String, Long> items,
             Set<String> joined,
@@ -79,17 +80,14 @@ public class ListingTiers {
             boolean ownBrand,
             Set<String> codeReaders) {
         Stream<TierRow> below(String parent, int level) {
-            return partners.stream()
-                    .filter(partner -> partner.parent().equals(parent))
+            return byParent.getOrDefault(parent, List.of()).stream()
                     .flatMap(partner ->
                             Stream.concat(Stream.of(row(partner, level)), below(partner.partyId(), level + 1)));
         }
 
         private TierRow row(Partner partner, int level) {
             String party = partner.partyId();
-            List<CertifiedAuthorisation> own = lasting.stream()
-                    .filter(auth -> auth.toParty().equals(party))
-                    .toList();
+            List<CertifiedAuthorisation> own = lasting.getOrDefault(party, List.of());
             return new TierRow(
                     party,
                     partner.name(),
@@ -178,10 +176,10 @@ public class ListingTiers {
                 brand,
                 session -> new Directory(
                         name,
-                        all,
+                        all.stream().collect(Collectors.groupingBy(Partner::parent)),
                         model.authorisations(session).stream()
                                 .filter(auth -> auth.lasts(unitOfWork.now()))
-                                .toList(),
+                                .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty)),
                         new SiteRows(session).countsByPartner(),
                         own ? items.sums(session) : Map.of(),
                         joined,

@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Sums up the goods that the signed-in organisation follows, its sales, and the checks of its own products. */
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
 public class SummingUp {
     private static final int CHECKS_MIN = 2;
     private static final int OFTEN_CHECKED_MAX = 10;
+
+    /** The sums name the product only for the organisation's own goods. */
+    private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
 
     /**
      * What is summed up.
@@ -56,14 +61,15 @@ public class SummingUp {
 
     /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
     public Map<String, Figures> byRegion(Cut cut) {
-        return read(goods(placeOfGoods(), cut), sales("place", cut), checks("place", cut)).entrySet().stream()
+        return read(goods(this::placeOfGoods, cut), sales("place", cut), checks("place", cut)).entrySet().stream()
                 .collect(
                         Collectors.toMap(place -> Areas.fromChain(place.getKey()), Map.Entry::getValue, Figures::plus));
     }
 
     /** By party id. Goods on the way count for their receiver. */
     public Map<String, Figures> byHolder(Cut cut) {
-        return read(goods(Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
+        return read(
+                goods(arrivals -> Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
     }
 
     /** Sales and checks of each day that had some. */
@@ -74,15 +80,17 @@ public class SummingUp {
     }
 
     public Map<KnownNames.BatchProduct, Figures> byProduct(Cut cut) {
-        // checks know no batch, so any batch of their product stands for them
-        Sql checks = Sql.of(
-                "SELECT (SELECT MIN(ref) FROM code_batch b WHERE b.product_id = c.name), 0, 0, 0, 0, checks FROM (?) c",
+        Map<String, Figures> sums = read(
+                goods(arrivals -> Sql.of(PRODUCT_OR_BATCH), cut),
+                sales(PRODUCT_OR_BATCH, cut),
                 checks("product_id", cut));
-        Map<String, Figures> batches = read(goods(Sql.of("ref"), cut), sales("ref", cut), checks);
-        Map<KnownNames.BatchProduct, Figures> all = new HashMap<>();
-        names.products(batches.keySet())
-                .forEach((ref, product) -> all.merge(product, batches.getOrDefault(ref, Figures.NONE), Figures::plus));
-        return all;
+        Map<String, KnownNames.BatchProduct> products = new HashMap<>(names.ownProducts());
+        products.putAll(names.products(
+                sums.keySet().stream().filter(key -> !products.containsKey(key)).toList()));
+        return sums.entrySet().stream()
+                .filter(sum -> products.containsKey(sum.getKey()))
+                .collect(Collectors.toMap(
+                        sum -> Objects.requireNonNull(products.get(sum.getKey())), Map.Entry::getValue, Figures::plus));
     }
 
     /** The brand's items with the most checks, of one product or of all (""). */
@@ -107,25 +115,22 @@ public class SummingUp {
                 user.required().organisation(), session -> new Histories(session).of(ref, index, clock.millis()));
     }
 
-    private Arrivals arrivals() {
-        return new Arrivals("rm_holding", clock.millis());
+    private Sql placeOfGoods(Arrivals arrivals) {
+        return databases.of(user.required().organisation(), arrivals::place);
     }
 
-    private Sql placeOfGoods() {
-        return databases.of(user.required().organisation(), arrivals()::place);
-    }
-
-    private Sql goods(Sql key, Cut cut) {
-        Arrivals arrivals = arrivals();
+    private Sql goods(Function<Arrivals, Sql> key, Cut cut) {
+        Arrivals arrivals =
+                databases.of(user.required().organisation(), new Arrivals("rm_holding", clock.millis())::prepared);
         return Sql.of(
                 "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
                         + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
-                key,
+                key.apply(arrivals),
                 arrivals.isOnTheWay(),
                 arrivals.isLate(),
                 names.followed(),
                 names.batches("", cut.product()),
-                cut.place().isEmpty() ? GoodsFilter.at("") : GoodsFilter.at(cut.place(), placeOfGoods()));
+                cut.place().isEmpty() ? GoodsFilter.at("") : GoodsFilter.at(cut.place(), placeOfGoods(arrivals)));
     }
 
     private Sql sales(String key, Cut cut) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The parties and products that the signed-in organisation knows by name, read once in a request. */
@@ -69,6 +71,18 @@ public class KnownNames {
             names = all;
         }
         return names;
+    }
+
+    /** The organisation's own products, by their id. */
+    public Map<String, BatchProduct> ownProducts() {
+        OrganisationId self = user.required().organisation();
+        return databases
+                .of(
+                        self,
+                        session -> Catalogue.allNames()
+                                .list(session, row -> new BatchProduct(self, row.getString(1), row.getString(2))))
+                .stream()
+                .collect(Collectors.toMap(BatchProduct::id, product -> product));
     }
 
     /** The products of batches, by the batch; the caller has found the batches in this organisation's read model. */

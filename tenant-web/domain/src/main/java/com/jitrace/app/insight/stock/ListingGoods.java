@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Lists the goods that the signed-in organisation follows, and finds the items of chosen rows. */
@@ -66,6 +67,13 @@ public class ListingGoods {
         return databases.of(
                 user.required().organisation(),
                 session -> list.read(session, query, rest -> rows(session, movable, rest)));
+    }
+
+    /** The rows that have been at this stage longest; the others are not counted. */
+    public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
+        Sql source = Sql.of("rm_holding WHERE ? ORDER BY since, " + KEY + " LIMIT ?", condition(filter), rowsMax);
+        Sql movable = movable();
+        return databases.of(user.required().organisation(), session -> rows(session, movable, source));
     }
 
     /** The names of their products are in the brands' databases. */
@@ -146,19 +154,22 @@ public class ListingGoods {
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
-    /** The countries in which it has seen goods. */
+    /** The countries in which it has seen goods, and those to which goods were sent. */
     public List<String> countries() {
-        return databases
-                .of(
-                        user.required().organisation(),
-                        session -> Sql.of(
-                                        "SELECT DISTINCT ? FROM rm_holding",
-                                        arrivals().place(session))
-                                .texts(session))
-                .stream()
+        return databases.of(user.required().organisation(), ListingGoods::places).stream()
                 .filter(place -> !place.isEmpty())
                 .map(region -> region.substring(0, 2))
                 .distinct()
+                .toList();
+    }
+
+    /** Each query reads one entry of an index for each value, and not all goods. */
+    private static List<String> places(Session session) {
+        Map<String, String> destinations = Arrivals.destinations(session);
+        return Stream.concat(
+                        Sql.of("SELECT DISTINCT place FROM rm_holding").texts(session).stream(),
+                        Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session).stream()
+                                .map(party -> destinations.getOrDefault(party, "")))
                 .toList();
     }
 

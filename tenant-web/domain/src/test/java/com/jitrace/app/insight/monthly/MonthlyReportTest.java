@@ -35,6 +35,7 @@ import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -49,15 +50,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -160,6 +165,35 @@ class MonthlyReportTest {
                 .contains(new Line<>("Open at the end of the month", 1L, 0L), new Line<>("Closed: Confirmed", 1L, 0L));
         assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 5% (–). New cases: 2 (0).");
         assertThatThrownBy(() -> read(Role.CLERK, ENGLISH)).isInstanceOf(NotAllowed.class);
+    }
+
+    @Test
+    void aLongReportIsSummedUpOnceAMinute() {
+        YearMonth month = MONTH.minusMonths(4);
+        Supplier<MonthlyReport> report = () -> CHANNEL.asBrand(
+                () -> APPLICATION.the(ReadingMonthlyReports.class).read(month.toString(), ENGLISH));
+        assertThat(report.get().markets()).isEmpty();
+        checkInEachCountry(month.atDay(10));
+        assertThat(report.get().markets().getFirst().now().checks()).isOne();
+        checkInEachCountry(month.atDay(11));
+        assertThat(report.get().markets().getFirst().now().checks()).isOne();
+        APPLICATION.clock().move(Duration.ofMinutes(1));
+        assertThat(report.get().markets().getFirst().now().checks()).isEqualTo(2);
+    }
+
+    private static void checkInEachCountry(LocalDate day) {
+        List<Sql> rows = Stream.of(Locale.getISOCountries())
+                .map(country ->
+                        Sql.of("(?, 59, ?, 'released', ?, 0, 1, 0, 0)", CHANNEL.ref(), day.toEpochDay(), country))
+                .toList();
+        APPLICATION
+                .the(Databases.class)
+                .of(
+                        BRAND,
+                        Sql.of(
+                                "INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks,"
+                                        + " wrong_inner_codes, second_claims) VALUES ?",
+                                Sql.joined(", ", rows))::update);
     }
 
     @Test

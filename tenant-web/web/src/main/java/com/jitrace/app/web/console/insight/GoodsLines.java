@@ -57,6 +57,10 @@ public class GoodsLines {
         return listing.list(filter, query).load(this::lines);
     }
 
+    List<GoodsLine> oldest(GoodsFilter filter, int rowsMax) {
+        return lines(listing.oldest(filter, rowsMax));
+    }
+
     private List<GoodsLine> lines(List<GoodsRow> rows) {
         List<GoodsGroup> groups = rows.stream().map(GoodsRow::group).toList();
         Map<String, KnownNames.BatchProduct> products =

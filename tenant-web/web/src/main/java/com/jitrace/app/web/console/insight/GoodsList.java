@@ -1,18 +1,17 @@
 package com.jitrace.app.web.console.insight;
 
+import com.ibm.icu.text.Collator;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.insight.stock.ListingGoods;
-import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.text.Collator;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -64,12 +63,9 @@ public class GoodsList {
     }
 
     /** The rows that have been at this stage longest. */
-    public List<GoodsLines.GoodsLine> oldest(String stage) {
+    public List<GoodsLines.GoodsLine> oldest(String stage, int rowsMax) {
         return pages.computeIfAbsent(
-                stage,
-                asked -> lines.page(
-                                filter(GoodsFilter.Stage.valueOf(asked)), ListQuery.FIRST_PAGE.sortedBy("since", false))
-                        .rows());
+                stage + rowsMax, asked -> lines.oldest(filter(GoodsFilter.Stage.valueOf(stage)), rowsMax));
     }
 
     /** Whether a row of this page that can be chosen has recalled items. */
