@@ -148,7 +148,7 @@ final class LotWalk {
         Locator progress =
                 brand.click(row(brand, LOT).getByTestId("to-progress")).page().getByTestId("recall-progress");
         brand.page().mouse().move(0, 0);
-        assertThat(progress).containsText(": 0 of 36");
+        assertThat(progress).containsText(LOT + " · Brut Réserve: 0 of 36");
         Desk shop = office.partnerAt("home");
         shop.click(
                         shop.page()

@@ -28,10 +28,11 @@ final class TradeWalk {
                 site.brand().party(partner),
                 office.productId(1),
                 "[\"receive\",\"ship\",\"sell\",\"return\"]");
-        Desk brand = office.brandAt("sites")
-                .upload("file", "shops.csv", "门店,省份,经销商\n春熙路店,DE-HH," + site.partnerName())
-                .click("take-file")
-                .click("import-commit");
+        Desk brand = office.brandAt("sites");
+        DeskSteps.tabTo(brand.page(), "opens-import").press("Enter");
+        DeskSteps.uploadByKeyboard(brand.page(), "shops.csv", "门店,省份,经销商\n春熙路店,DE-HH," + site.partnerName());
+        DeskSteps.tabTo(brand.page(), "take-file").press("Enter");
+        brand.click("import-commit");
         assertThat(brand.page().getByTestId("import-receipt")).containsText("Sites added or changed: 1");
         brand.click("import-back");
         assertThat(brand.page().getByTestId("tab-assemble")).hasCount(0);
@@ -59,7 +60,7 @@ final class TradeWalk {
                 .isTold("being recorded");
         office.program.settle();
         page.reload();
-        brand.click(page.getByLabel("Revoke: " + name));
+        brand.click(page.getByLabel("Revoke this authorisation: " + name));
         brand.fill("typed", "somebody else").click("revoke").isRefused("Nothing was revoked");
         brand.fill("typed", name).click("revoke").isTold("The revocation is being recorded");
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -116,6 +117,9 @@ public class Notification {
         String[] words = argument.split(" ", 2);
         if (kind.equals("alert.raised") || kind.equals(DAILY_ALERT)) {
             return texts.say("notice.alert.raised", texts.say("alert." + words[0] + ".title"), words[words.length - 1]);
+        }
+        if (kind.equals("dispute-opened")) {
+            return texts.say("notice.dispute-opened", ItemNumbers.forPeople(argument, texts));
         }
         String key = switch (kind) {
             case "refused" -> "subject." + words[0];

@@ -57,6 +57,13 @@ public class RecallList {
         return String.join("; ", recall.products());
     }
 
+    public List<String> productsOf(RecallProgress recall) {
+        return all().stream()
+                .filter(one -> one.id() == recall.id())
+                .flatMap(one -> one.products().stream())
+                .toList();
+    }
+
     public List<Recalling.Requested> waiting() {
         if (waiting == null) {
             waiting = recalling.waiting();
