@@ -150,7 +150,9 @@ record InputsWalk(FreshBrand site, OrganisationClient brand, Desk desk, List<Str
         assertThat(png.size()).isGreaterThan(12_000_000);
         try (Desk reader =
                 Desk.stranger(site, "/report/01/" + codes.get(5)[1] + "/21/" + codes.get(5)[2] + "?kind=DIFFERS")) {
-            reader.upload("photo1", new FilePayload("seal.png", "image/png", png.toByteArray()));
+            reader.page()
+                    .getByTestId("photo1")
+                    .setInputFiles(new FilePayload("seal.png", "image/png", png.toByteArray()));
             reader.page().locator("form[method=post] button").first().click();
             reader.page().getByTestId("step-3").waitFor();
         }
