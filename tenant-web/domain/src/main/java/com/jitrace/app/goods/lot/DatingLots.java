@@ -80,7 +80,7 @@ public class DatingLots {
     public List<LotRow> list(String text, int offset, int rowsMax) {
         return rows(Sql.of(
                 "? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
-                source(text),
+                source(text, ""),
                 Math.min(rowsMax, ROWS_MAX),
                 offset));
     }
@@ -111,14 +111,14 @@ public class DatingLots {
     }
 
     public ListRows<LotRow> page(ListQuery query) {
-        SqlList list = new SqlList("l.id", source(query.text()), "l.created_at DESC, l.id")
+        SqlList list = new SqlList("l.id", source(query.text(), query.sort()), "l.created_at DESC, l.id")
                 .sortable("lot", "l.label")
                 .sortable("product", "p.name")
                 .sortable("made", "l.made_on")
                 .sortable("expires", "l.expires_on")
                 .sortable("bestBefore", "l.best_before")
-                .sortable("items", items("TRUE"))
-                .sortable("unsold", items("r.status = 'released'"));
+                .sortable("items", "s.total")
+                .sortable("unsold", "s.total");
         return unitOfWork
                 .inOwnDatabase(session -> list.keys(session, query))
                 .load(ids -> rows(Sql.of(
@@ -126,9 +126,15 @@ public class DatingLots {
                         SqlList.inOrder("l.id", ids))));
     }
 
-    private static Sql source(String text) {
+    private static Sql source(String text, String sort) {
+        // one pass over the runs is faster than a look-up for each lot
+        Sql sums = Sql.of(
+                "LEFT JOIN (SELECT lot, SUM(last_index - first_index + 1) AS total FROM rm_run USE INDEX (PRIMARY)"
+                        + " WHERE ? OR status = 'released' GROUP BY lot) s ON s.lot = l.id",
+                sort.equals("items"));
         return Sql.of(
-                "production_lot l JOIN product p ON p.id = l.product_id WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
+                "production_lot l JOIN product p ON p.id = l.product_id ? WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
+                List.of("items", "unsold").contains(sort) ? sums : Sql.of(""),
                 Sql.containing(text),
                 Sql.containing(text),
                 Sql.containing(Sql.ascii(text)),

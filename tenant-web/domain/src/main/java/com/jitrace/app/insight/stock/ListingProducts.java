@@ -55,22 +55,36 @@ public class ListingProducts {
     public ListRows<ProductRow> products(ListQuery query) {
         String text = query.text();
         Sql source = Sql.of(
-                "product p WHERE ?",
+                "product p ? WHERE ?",
+                sortedSums(query.sort()),
                 Sql.of("p.withdrawn = 0")
                         .andIf(!text.isEmpty(), "? OR p.sku LIKE ?", KnownNames.named(text), Sql.containing(text)));
-        String items = "(SELECT SUM(items) FROM rm_holding WHERE product_id = p.id";
+
         SqlList list = new SqlList("p.id", source, "p.name, p.id")
                 .sortable("product", "p.name")
                 .sortable("gtin", "p.gtin")
                 .sortable("sku", "p.sku")
-                .sortable("count", items + ")")
-                .sortable("inMarket", items + " AND status = 'released')")
-                .sortable(
-                        "checks",
-                        Sql.of(
-                                "(SELECT SUM(checks) FROM check_day WHERE product_id = p.id AND epoch_day > ?)",
-                                lastUncountedDay()));
+                .sortable("count", "s.total")
+                .sortable("inMarket", "s.total")
+                .sortable("checks", "s.total");
         return read(session -> list.keys(session, query)).load(ids -> read(session -> rows(session, ids)));
+    }
+
+    /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
+    private Sql sortedSums(String column) {
+        String join =
+                "LEFT JOIN (SELECT product_id, SUM(?) AS total FROM ? GROUP BY product_id) s ON s.product_id = p.id";
+        return switch (column) {
+            case "count" -> Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY)"));
+            case "inMarket" ->
+                Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY) WHERE status = 'released'"));
+            case "checks" ->
+                Sql.of(
+                        join,
+                        Sql.of("checks"),
+                        Sql.of("check_day USE INDEX (PRIMARY) WHERE epoch_day > ?", lastUncountedDay()));
+            default -> Sql.of("");
+        };
     }
 
     private long lastUncountedDay() {

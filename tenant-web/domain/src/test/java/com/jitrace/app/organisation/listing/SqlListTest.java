@@ -99,6 +99,28 @@ class SqlListTest {
         assertThat(beyond.offset()).isEqualTo(2);
     }
 
+    @Test
+    void productsAndLotsAreSortedByTheirUnsoldItems() {
+        for (int sold : List.of(2, 3, 1)) {
+            TestChannel one = TestChannel.of("Summed " + sold);
+            one.ship(one.items(1, sold));
+            one.receive(one.items(1, sold));
+            one.sell(one.items(1, sold));
+        }
+        ListQuery query = new ListQuery("Summed ", "inMarket", true, 1, 5);
+
+        assertThat(wine.asBrand(() ->
+                        APPLICATION.the(ListingProducts.class).products(query).rows()))
+                .extracting(ListingProducts.ProductRow::inMarket)
+                .containsExactly(59L, 58L, 57L);
+        assertThat(wine.asBrand(() -> APPLICATION
+                        .the(DatingLots.class)
+                        .page(query.sortedBy("unsold", false))
+                        .rows()))
+                .extracting(DatingLots.LotRow::unsold)
+                .containsExactly(57L, 58L, 59L);
+    }
+
     private <T> T asAdministrator(Supplier<T> work) {
         return wine.brand().as(Role.BRAND_ADMIN, work);
     }
