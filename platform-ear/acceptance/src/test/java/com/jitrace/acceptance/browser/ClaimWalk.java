@@ -93,7 +93,8 @@ record ClaimWalk(FreshBrand site, OrganisationClient maker, Desk admin, String s
                     .click("trace-back");
             assertThat(trace.getByTestId("decisions").innerText())
                     .contains("thickness 25.00 mm", "Let in by a second person", "Typing error", "Recalled instead");
-            assertThat(trace.getByTestId("made-by")).hasText(Pattern.compile("Seal drawing[0-9a-f]{64}"));
+            assertThat(trace.getByTestId("made-by"))
+                    .hasText(Pattern.compile("Seal drawing\\s+Technical detailsSHA-256 [0-9a-f]{64}"));
         }
     }
 }
