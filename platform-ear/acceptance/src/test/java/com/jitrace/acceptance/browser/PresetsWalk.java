@@ -147,7 +147,9 @@ final class PresetsWalk implements AutoCloseable {
 
     private void letShip(String from, String... to) {
         go(brand, "partners").chooseLabel("viewer", from);
-        Stream.of(to).forEach(brand::tick);
+        Stream.of(to)
+                .forEach(
+                        name -> brand.click(brand.page().locator("#dialog-sees").getByLabel(name)));
         brand.click("show-partners").isTold("Saved.");
     }
 
