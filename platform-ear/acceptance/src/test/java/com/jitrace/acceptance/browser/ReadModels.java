@@ -1,10 +1,18 @@
 package com.jitrace.acceptance.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.process.Deadline;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +25,8 @@ final class ReadModels {
         void run() throws Exception;
     }
 
-    /** Runs the checks while a table that each verdict reads is missing, as after a failed restore. */
-    static void outOfReach(Platform product, Doing doing) throws Exception {
+    /** Runs the checks while a table that verdicts read each second is missing, as after a failed restore. */
+    static void outOfReach(Platform product, String page, Doing doing) throws Exception {
         List<String> databases = new ArrayList<>();
         var server = product.database();
         try (Connection connection = DriverManager.getConnection(
@@ -27,15 +35,17 @@ final class ReadModels {
                         server.administrator().password());
                 Statement statement = connection.createStatement()) {
             var tables = statement.executeQuery(
-                    "SELECT table_schema FROM information_schema.tables WHERE table_name = 'item_check_sum'");
+                    "SELECT table_schema FROM information_schema.tables WHERE table_name = 'first_check'");
             while (tables.next()) {
                 databases.add(tables.getString(1));
             }
-            rename(statement, databases, "item_check_sum", "item_check_sum_away");
+            rename(statement, databases, "first_check", "first_check_away");
             try {
+                assertThat(Deadline.await(Duration.ofMinutes(1), () -> isUnavailable(page)))
+                        .isTrue();
                 doing.run();
             } finally {
-                rename(statement, databases, "item_check_sum_away", "item_check_sum");
+                rename(statement, databases, "first_check_away", "first_check");
             }
         }
     }
@@ -44,6 +54,17 @@ final class ReadModels {
             throws SQLException {
         for (String database : databases) {
             statement.execute("RENAME TABLE " + database + "." + from + " TO " + database + "." + to);
+        }
+    }
+
+    private static boolean isUnavailable(String page) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.sendAsync(
+                                    HttpRequest.newBuilder(URI.create(page)).build(),
+                                    HttpResponse.BodyHandlers.discarding())
+                            .join()
+                            .statusCode()
+                    == 503;
         }
     }
 }

@@ -49,7 +49,8 @@ record VerdictPageWalk(FreshBrand site) {
             for (var each : states.entrySet()) {
                 onlookers.see(each.getKey(), each.getValue());
             }
-            ReadModels.outOfReach(site.started(), () -> onlookers.see("UNAVAILABLE", site.item("OPEN")));
+            ReadModels.outOfReach(
+                    site.started(), site.item("OPEN"), () -> onlookers.see("UNAVAILABLE", site.item("OPEN")));
             String open = site.item("OPEN");
             onlookers.look("place-several", open + "?city=Valencia");
             onlookers.look("place-none", open + "?city=Qqqqqq");
@@ -205,7 +206,8 @@ record VerdictPageWalk(FreshBrand site) {
             for (var each : states.entrySet()) {
                 onlookers.seeTranslated(each.getKey(), each.getValue());
             }
-            ReadModels.outOfReach(site.started(), () -> onlookers.seeTranslated("UNAVAILABLE", site.item("OPEN")));
+            ReadModels.outOfReach(
+                    site.started(), site.item("OPEN"), () -> onlookers.seeTranslated("UNAVAILABLE", site.item("OPEN")));
             System.out.println("translations: " + onlookers.summary());
         }
     }

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 public class CountingChecks implements BackgroundWorker {
     private static final Logger LOG = Logger.getLogger(CountingChecks.class.getName());
     private static final int QUEUE_MAX = 10_000;
-    private static final int TOGETHER_MAX = 200;
+    private static final int TOGETHER_MAX = 500;
     private static final long WAIT_MILLIS = 1_000;
 
     /** A transaction costs more than the checks in it, so in a rush they wait for each other. */
-    private static final long GATHERING_MILLIS = 100;
+    private static final long GATHERING_MILLIS = 200;
 
     private final StoringChecks storing;
     private final Clock clock;

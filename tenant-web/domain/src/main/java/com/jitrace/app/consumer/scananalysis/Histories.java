@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -53,17 +53,29 @@ public record Histories(Session session) {
         store(histories);
     }
 
-    /** The rows are made first, because a lock on a missing row does not keep a second writer out; and in one order, so that two web nodes do not deadlock. */
+    /** Which of so many items have a history, counted from the first. */
+    BitSet among(String ref, int first, int count) {
+        BitSet found = new BitSet();
+        Sql.of(
+                        "SELECT item_index FROM item_check_sum WHERE ref = ? AND item_index >= ? AND item_index < ?",
+                        ref,
+                        first,
+                        first + count)
+                .list(session, row -> row.getInt(1) - first)
+                .forEach(found::set);
+        return found;
+    }
+
+    /** The caller must store each of them. */
     Map<Item, History> lock(List<Item> items) {
-        Sql.insert(
-                session,
-                "INSERT INTO item_check_sum (ref, item_index, checks)",
-                items.stream()
-                        .sorted(Comparator.comparing(Item::ref).thenComparingInt(Item::index))
-                        .map(item -> List.of(item.ref(), item.index(), 0))
-                        .toList(),
-                " ON DUPLICATE KEY UPDATE checks = checks");
-        return read(items, " FOR UPDATE");
+        FirstChecks log = new FirstChecks(session);
+        log.lock();
+        Map<Item, History> histories = read(items, " FOR UPDATE");
+        List<Item> added =
+                items.stream().filter(item -> !histories.containsKey(item)).toList();
+        added.forEach(item -> histories.put(item, History.NONE));
+        log.add(added);
+        return histories;
     }
 
     void store(Map<Item, History> locked) {

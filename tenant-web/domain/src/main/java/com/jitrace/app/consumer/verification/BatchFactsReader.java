@@ -26,15 +26,15 @@ import org.hibernate.Session;
 /** Reads and caches what the verdicts on many items have in common. */
 @ApplicationScoped
 class BatchFactsReader {
-    private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(Stream.of(
-                    List.of("product", "rm_product", "rm_batch", "delivery_report", "site"),
-                    GoodsMarks.TABLES,
-                    SupplyLinks.TABLES,
-                    Alerts.TABLES)
-            .flatMap(List::stream)
-            .toArray(String[]::new));
+    private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
+            facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0), "product", "rm_product", "rm_batch");
+    private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(
+            Stream.of(List.of("delivery_report", "site"), GoodsMarks.TABLES, SupplyLinks.TABLES, Alerts.TABLES)
+                    .flatMap(List::stream)
+                    .toArray(String[]::new));
     private static final QueryCache.Query<LotFacts> LOT = new QueryCache.Query<>("production_lot", "rm_lot");
-    private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET = new QueryCache.Query<>("product");
+    private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =
+            new QueryCache.Query<>(sheet -> sheet.map(ProductData::memoryBytes).orElse(0), "product");
 
     /**
      * @param certifiedSheet the text of the sheet, if its hash is the one on the chain
@@ -44,8 +44,7 @@ class BatchFactsReader {
             Optional<Product> product,
             Optional<ProductData> sheet,
             Optional<String> certifiedSheet,
-            Optional<Long> issueLeaf,
-            BatchFlags flags) {}
+            Optional<Long> issueLeaf) {}
 
     record LotFacts(String label, LotDays days) {}
 
@@ -72,9 +71,13 @@ class BatchFactsReader {
                     product.map(Product::sheet),
                     product.filter(known -> certified.equals(Optional.of(known.sheetHash())))
                             .map(Product::sheetText),
-                    model.batch(session, item.ref()).map(CertifiedBatch::leafIndex),
-                    BatchFlags.read(session, item.ref(), item.productId()));
+                    model.batch(session, item.ref()).map(CertifiedBatch::leafIndex));
         });
+    }
+
+    BatchFlags flags(Session session, IssuedItem item) {
+        return cache.get(
+                session, FLAGS, List.of(item.ref()), () -> BatchFlags.read(session, item.ref(), item.productId()));
     }
 
     /** @param id "" for an item without a lot */

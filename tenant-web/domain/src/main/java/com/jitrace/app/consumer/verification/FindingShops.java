@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -10,7 +11,6 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.KnownRights;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,7 +23,10 @@ import org.hibernate.Session;
 public class FindingShops {
     private static final int SHOPS_MAX = 10;
     private static final int ONLINE_SHOPS_MAX = 5;
-    private static final QueryCache.Query<Shops> SHOPS = new QueryCache.Query<>("site", "rm_authorisation");
+    private static final QueryCache.Query<Shops> SHOPS =
+            new QueryCache.Query<>(shops -> 1_000 * shops.first().size(), "site");
+    private static final QueryCache.Query<List<CertifiedAuthorisation>> IN_REGION =
+            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
 
     /** @param more whether the region has further shops */
     public record Shops(List<Site> first, boolean more) {
@@ -32,15 +35,13 @@ public class FindingShops {
 
     private final Databases databases;
     private final ReadModel model;
-    private final KnownRights rights;
     private final QueryCache cache;
 
     @Inject
-    FindingShops(Databases databases, ReadModel model, KnownRights rights, QueryCache cache) {
+    FindingShops(Databases databases, ReadModel model, QueryCache cache) {
         this.cache = cache;
         this.databases = databases;
         this.model = model;
-        this.rights = rights;
     }
 
     /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
@@ -53,26 +54,31 @@ public class FindingShops {
                 : verdict.place();
         return verdict.item()
                 .filter(item -> !region.isEmpty())
-                .map(item -> databases.read(
-                        item.brand(),
-                        session -> cache.get(
-                                session,
-                                SHOPS,
-                                List.of(item.productId(), region),
-                                () -> in(session, item, region, verdict.record().checkedAt()))))
+                .map(item -> databases.read(item.brand(), session -> {
+                    List<String> here =
+                            sellers(session, item, region, verdict.record().checkedAt());
+                    return cache.get(session, SHOPS, List.of(region, here), () -> in(session, region, here));
+                }))
                 .orElse(Shops.NONE);
     }
 
-    private Shops in(Session session, IssuedItem item, String region, long now) {
-        List<CertifiedAuthorisation> selling =
-                rights.at(session, item.brand(), model.cursor(session)).authorisations().stream()
-                        .filter(auth -> auth.allows("sell", now) && auth.covers(item.productId()))
-                        .toList();
-        List<String> here = selling.stream()
-                .filter(auth -> Areas.overlap(auth.regions(), region))
+    private List<String> sellers(Session session, IssuedItem item, String region, long now) {
+        return cache
+                .get(
+                        session,
+                        IN_REGION,
+                        List.of(region),
+                        () -> model.authorisationsForOwnGoods(session).stream()
+                                .filter(auth -> Areas.overlap(auth.regions(), region))
+                                .toList())
+                .stream()
+                .filter(auth -> auth.allows("sell", now) && auth.covers(item.productId()))
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .toList();
+    }
+
+    private static Shops in(Session session, String region, List<String> here) {
         // for a whole country, no shop is near
         List<String> places = Regions.known(region) ? Areas.overlapping(region) : List.of(Areas.country(region));
         SiteRows sites = new SiteRows(session);

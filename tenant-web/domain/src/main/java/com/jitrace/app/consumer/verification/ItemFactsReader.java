@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -74,7 +73,7 @@ class ItemFactsReader {
         KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);
         Territories territories =
                 new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
-        BatchFlags flags = batch.flags();
+        BatchFlags flags = batches.flags(session, item);
         WholeProduct whole = state.status().equals(ItemState.CONSUMED)
                 ? WholeProduct.around(session, model, item)
                 : WholeProduct.NONE;
@@ -93,7 +92,7 @@ class ItemFactsReader {
                 history.recall(session, item, product, lot.label(), current),
                 territories.wayOf(state, journey, flags.isMissing(session, item, state), mark),
                 territories.markets(flags.homes()),
-                new Histories(session).of(item.ref(), item.index(), now),
+                history.checks(session, item, now),
                 flags.isDoubted(session, item),
                 whole.name(),
                 flags.isSupplied(session, item, state),

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.KnownChecks;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -33,9 +35,12 @@ class ItemHistoryReader {
     private final Documents documents;
     private final KnownJourneys journeys;
     private final QueryCache cache;
+    private final KnownChecks checks;
 
     @Inject
-    ItemHistoryReader(KnownRecalls recalls, Documents documents, KnownJourneys journeys, QueryCache cache) {
+    ItemHistoryReader(
+            KnownRecalls recalls, Documents documents, KnownJourneys journeys, QueryCache cache, KnownChecks checks) {
+        this.checks = checks;
         this.cache = cache;
         this.journeys = journeys;
         this.recalls = recalls;
@@ -49,17 +54,22 @@ class ItemHistoryReader {
         return journeys.of(session, item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
     }
 
+    History checks(Session session, IssuedItem item, long now) {
+        return checks.of(session, item.brand(), item.ref(), item.index(), now);
+    }
+
     Journey journey(Session session, List<ItemEvent> events, String brandParty) {
         List<String> commitments = events.stream()
                 .map(ItemEvent::opening)
                 .filter(opening -> !opening.isEmpty())
                 .distinct()
                 .toList();
-        Map<String, Opening> openings =
-                cache
-                        .get(session, Opening.OF_COMMITMENTS, commitments, () -> Opening.read(session, commitments))
-                        .stream()
-                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+        List<Opening> known =
+                cache.get(session, Opening.OF_COMMITMENTS, commitments, () -> Opening.read(session, commitments));
+        Map<String, Opening> openings = (known.size() == commitments.size()
+                        ? known
+                        : Opening.read(session, commitments))
+                .stream().collect(Collectors.toMap(Opening::commitment, opening -> opening));
         List<Verdict.Step> steps = new ArrayList<>();
         String region = events.stream()
                 .map(ItemEvent::region)

@@ -274,4 +274,9 @@ public record ProductData(
     ProductData withPictures(List<String> hashes) {
         return parse(json().with("pictures", hashes));
     }
+
+    /** An estimate for caches, with the stored text from which it was read. */
+    public int memoryBytes() {
+        return 6 * toString().length();
+    }
 }

@@ -19,8 +19,8 @@ import org.hibernate.Session;
 /** Reads and caches what the contexts of many items have in common. */
 @ApplicationScoped
 class ContextFacts {
-    private static final QueryCache.Query<Optional<Described>> PRODUCT =
-            new QueryCache.Query<>("product", "code_batch");
+    private static final QueryCache.Query<Optional<Described>> PRODUCT = new QueryCache.Query<>(
+            found -> found.map(one -> one.sheet().memoryBytes()).orElse(0), "product", "code_batch");
     private static final QueryCache.Query<Optional<ProductionLot>> LOT = new QueryCache.Query<>("production_lot");
     private static final QueryCache.Query<List<RecallFlag>> RECALLS = new QueryCache.Query<>("rm_recall");
 

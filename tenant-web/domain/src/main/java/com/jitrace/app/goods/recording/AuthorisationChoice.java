@@ -28,7 +28,7 @@ public class AuthorisationChoice {
             List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
 
     private static final QueryCache.Query<List<CertifiedAuthorisation>> ALL =
-            new QueryCache.Query<>("rm_authorisation");
+            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
 
     private final ReadModel model;
     private final QueryCache cache;

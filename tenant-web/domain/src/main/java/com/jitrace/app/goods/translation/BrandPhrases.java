@@ -16,7 +16,8 @@ import org.hibernate.Session;
 public class BrandPhrases {
     public static final List<String> EXPORTED_TABLES = List.of("brand_phrase");
 
-    private static final QueryCache.Query<PhraseBook> BOOK = new QueryCache.Query<>("brand_phrase");
+    private static final QueryCache.Query<PhraseBook> BOOK =
+            new QueryCache.Query<>(book -> 4 * book.toString().length(), "brand_phrase");
 
     private final Databases databases;
     private final QueryCache cache;

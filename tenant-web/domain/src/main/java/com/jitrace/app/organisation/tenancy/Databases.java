@@ -57,7 +57,13 @@ public class Databases {
 
     /** Runs the work in the organisation's own database; commits when it returns and rolls back when it throws. */
     public <T> T of(OrganisationId organisation, Function<Session, T> work) {
-        return finish(onItsServer(organisation, countsAsUse.get(), placement -> within(organisation, placement, work)));
+        return finish(onItsServer(
+                organisation,
+                countsAsUse.get(),
+                placement -> within(organisation, placement, session -> {
+                    Objects.requireNonNull(working.get()).announceChanges();
+                    return work.apply(session);
+                })));
     }
 
     /** A move takes the tables away from the old server first. So work that is sent there fails as a whole, and is repeated on the new one. */

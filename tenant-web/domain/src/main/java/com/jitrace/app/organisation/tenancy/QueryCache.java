@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.tenancy;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -16,49 +17,110 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /**
  * Caches the results of queries that many requests repeat. A change that this web node commits to one of a query's tables shows at once, a change by
- * another web node within {@link #AGE_MAX}.
+ * another web node within {@link #AGE_MAX}. If {@link TableVersions} lists all its tables, a result is kept until one changes; otherwise for that time.
  */
 @ApplicationScoped
 public class QueryCache {
     static final Duration AGE_MAX = Duration.ofSeconds(1);
 
+    /** For changes that no web node has made, such as a repair by hand. */
+    static final Duration UNCHANGED_AGE_MAX = Duration.ofMinutes(15);
+
     /** Stands for all tables of a database. */
     static final String ANY_TABLE = "*";
 
-    private static final int RESULTS_MAX = 5_000;
+    /** After a table's name: the query's rows exist, so that no insert changes its result. */
+    public static final String OLD_ROWS = ":old";
+
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+    private static final int BYTES_PER_RESULT = 800;
+    private static final long UNLISTED = -1;
 
     /** One kind of query and the tables that it reads; keep it in a constant. Threads share its results, so nobody may change them. */
-    @SuppressWarnings("UnusedTypeParameter") // it gives the cached results their type
     public static final class Query<T> {
         private final List<String> tables;
+        private final ToIntFunction<T> bytes;
 
+        /** For small results. */
         public Query(String... tables) {
+            this(result -> 0, tables);
+        }
+
+        /** @param bytes estimates a result's size in memory */
+        public Query(ToIntFunction<T> bytes, String... tables) {
             this.tables = Stream.concat(Stream.of(ANY_TABLE), Stream.of(tables)).toList();
+            this.bytes = bytes;
         }
     }
 
-    private record Key(String database, Query<?> query, List<?> arguments) {}
+    private record Key(Database database, Query<?> query, List<?> arguments) {}
 
-    private record Result(Object value, long commits, long readAt) {}
+    /**
+     * @param commits of this node to the query's tables
+     * @param version the sum of their stored versions, or {@link #UNLISTED}
+     * @param round in which it was read
+     */
+    private record Result(Object value, int bytes, long commits, long version, long round) {}
 
     /** Counts the commits that change one table. The two numbers differ while one is in progress. */
     private record Commits(AtomicLong begun, AtomicLong ended) {}
 
+    /** The time from one reading of a database's versions to the next. */
+    private record Round(long number, long begunAt, Map<String, Long> versions) {
+        long versionOf(Query<?> query) {
+            long sum = 0;
+            for (String table : query.tables) {
+                Long version = versions.get(table);
+                if (version == null) {
+                    return UNLISTED;
+                }
+                sum += version;
+            }
+            return sum;
+        }
+    }
+
+    private static final class Database {
+        private final Map<String, Commits> commits = new ConcurrentHashMap<>();
+        private final AtomicLong rounds = new AtomicLong();
+        private final AtomicLong lastOutdatedRound = new AtomicLong();
+        private volatile Round round = new Round(0, 0, Map.of());
+
+        Commits commitsOf(String table) {
+            Commits known = commits.get(table);
+            return known != null
+                    ? known
+                    : commits.computeIfAbsent(table, first -> new Commits(new AtomicLong(), new AtomicLong()));
+        }
+
+        long count(Query<?> query, Function<Commits, AtomicLong> which) {
+            long sum = 0;
+            for (String table : query.tables) {
+                sum += which.apply(commitsOf(table)).get();
+            }
+            return sum;
+        }
+    }
+
     private final Clock clock;
     private final Cache<Key, Result> results;
-    private final Map<String, Map<String, Commits>> commitsByDatabase = new ConcurrentHashMap<>();
+    private final Map<String, Database> databases = new ConcurrentHashMap<>();
+    private final TableVersions versions = new TableVersions();
 
     @Inject
     QueryCache(Clock clock) {
         this.clock = clock;
         this.results = Caffeine.newBuilder()
-                .maximumSize(RESULTS_MAX)
-                .expireAfterWrite(AGE_MAX)
+                .maximumWeight(BYTES_MAX)
+                .weigher((Key key, Result result) -> BYTES_PER_RESULT + result.bytes())
+                .expireAfter(Expiry.writing(
+                        (Key key, Result result) -> result.version() == UNLISTED ? AGE_MAX : UNCHANGED_AGE_MAX))
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
                 .executor(Runnable::run)
                 .build();
@@ -69,36 +131,68 @@ public class QueryCache {
         if (session.isJoinedToTransaction()) {
             return read.get();
         }
-        return ifPresent(session, query, arguments).orElseGet(() -> {
-            Key key = new Key(database(session), query, arguments);
-            long ended = count(key, Commits::ended);
-            long now = clock.millis();
+        Database database = database(session);
+        Round round = presentRound(database).orElseGet(() -> beginRound(database, session));
+        Key key = new Key(database, query, arguments);
+        return this.<T>find(key, round).orElseGet(() -> {
+            long ended = database.count(query, Commits::ended);
             T value = Objects.requireNonNull(read.get());
-            results.put(key, new Result(value, ended, now));
+            results.put(
+                    key,
+                    new Result(value, query.bytes.applyAsInt(value), ended, round.versionOf(query), round.number()));
             return value;
         });
     }
 
     /** The cached result, also in a transaction, whose own changes it does not show. */
-    @SuppressWarnings("unchecked") // the query is part of the key, and fixes the type
     public <T> Optional<T> ifPresent(Session session, Query<T> query, List<?> arguments) {
-        Key key = new Key(database(session), query, arguments);
-        // valid only if each commit that has begun by now had ended before it was read, and the clock was not set back
+        Database database = database(session);
+        return presentRound(database).flatMap(round -> find(new Key(database, query, arguments), round));
+    }
+
+    /** A result is valid only if each commit that has begun by now had ended before it was read. */
+    @SuppressWarnings("unchecked") // the query is part of the key, and fixes the type
+    private <T> Optional<T> find(Key key, Round round) {
         return Optional.ofNullable(results.getIfPresent(key))
-                .filter(result -> result.commits() == count(key, Commits::begun)
-                        && Math.abs(clock.millis() - result.readAt()) < AGE_MAX.toMillis())
+                .filter(result -> result.commits() == key.database().count(key.query(), Commits::begun)
+                        && (result.version() == UNLISTED
+                                ? result.round() >= round.number()
+                                : result.version() == round.versionOf(key.query())))
                 .map(result -> (T) result.value());
     }
 
-    /** Drops the results of this database, for a caller that knows of changes by another web node. */
+    private Optional<Round> presentRound(Database database) {
+        return Optional.of(database.round)
+                .filter(round -> round.number() > database.lastOutdatedRound.get()
+                        && Math.abs(clock.millis() - round.begunAt()) < AGE_MAX.toMillis());
+    }
+
+    private Round beginRound(Database database, Session session) {
+        Round round = new Round(database.rounds.incrementAndGet(), clock.millis(), TableVersions.read(session));
+        database.round = round;
+        return round;
+    }
+
+    /** Makes the changes of other web nodes to this database show at once. */
+    public void recheck(Session session) {
+        Database database = database(session);
+        database.lastOutdatedRound.accumulateAndGet(database.rounds.get(), Math::max);
+    }
+
+    /** Drops the results of this database on each web node, when the session's transaction commits. */
     public void invalidate(Session session) {
-        committing(session, Set.of(ANY_TABLE), () -> {});
+        Transaction.noteChange(session, ANY_TABLE);
+    }
+
+    /** Tells the other web nodes of a transaction's changes. */
+    void announce(Session session, Set<String> tables) {
+        versions.raise(session, tables);
     }
 
     /** Results are outdated before the commit is sent, because other threads can see its rows before it returns. */
     void committing(Session session, Set<String> tables, Runnable commit) {
         List<Commits> counters =
-                tables.stream().map(table -> commits(database(session), table)).toList();
+                tables.stream().map(database(session)::commitsOf).toList();
         counters.forEach(counter -> counter.begun().incrementAndGet());
         try {
             commit.run();
@@ -107,21 +201,8 @@ public class QueryCache {
         }
     }
 
-    private long count(Key key, Function<Commits, AtomicLong> which) {
-        long sum = 0;
-        for (String table : key.query().tables) {
-            sum += which.apply(commits(key.database(), table)).get();
-        }
-        return sum;
-    }
-
-    private Commits commits(String database, String table) {
-        return commitsByDatabase
-                .computeIfAbsent(database, first -> new ConcurrentHashMap<>())
-                .computeIfAbsent(table, first -> new Commits(new AtomicLong(), new AtomicLong()));
-    }
-
-    private static String database(Session session) {
-        return (String) Objects.requireNonNull(session.getTenantIdentifierValue());
+    private Database database(Session session) {
+        return databases.computeIfAbsent(
+                (String) Objects.requireNonNull(session.getTenantIdentifierValue()), first -> new Database());
     }
 }

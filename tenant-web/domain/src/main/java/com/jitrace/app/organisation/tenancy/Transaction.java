@@ -26,6 +26,7 @@ final class Transaction implements AutoCloseable {
             "\\s*(?:insert(?: ignore)? into|replace into|delete(?: \\w+)? from|update) (\\w+)(?: \\w+| force index \\(\\w+\\))??\\s*(?:\\(|$|\\b(?:set|where|values|select)\\b)",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern INSERT = Pattern.compile("\\s*insert\\b", Pattern.CASE_INSENSITIVE);
     private static final Pattern QUERY = Pattern.compile("[\\s(]*(select|with)\\b", Pattern.CASE_INSENSITIVE);
 
     private final UserTransaction jta;
@@ -34,6 +35,7 @@ final class Transaction implements AutoCloseable {
     private final QueryCache cache;
     private final Set<String> changedTables = new HashSet<>();
     private Optional<OrganisationId> organisation = Optional.empty();
+    private boolean announcesChanges;
 
     private Transaction(UserTransaction jta, QueryCache cache, EntityManagerFactory unit, String database) {
         this.cache = cache;
@@ -96,13 +98,22 @@ final class Transaction implements AutoCloseable {
     private String inspect(String sql) {
         if (!QUERY.matcher(sql).lookingAt()) {
             Matcher change = CHANGE_OF_ONE_TABLE.matcher(sql);
-            changedTables.add(change.lookingAt() ? change.group(1) : QueryCache.ANY_TABLE);
+            String table = change.lookingAt() ? change.group(1) : QueryCache.ANY_TABLE;
+            changedTables.add(table);
+            if (!INSERT.matcher(sql).lookingAt()) {
+                changedTables.add(table + QueryCache.OLD_ROWS);
+            }
         }
         return sql;
     }
 
     void belongsTo(OrganisationId owner) {
         organisation = Optional.of(owner);
+    }
+
+    /** For a database that requests use, unlike one that is being migrated or rebuilt. */
+    void announceChanges() {
+        announcesChanges = true;
     }
 
     /** Empty in the control database. */
@@ -125,6 +136,9 @@ final class Transaction implements AutoCloseable {
 
     void commit() {
         session.flush();
+        if (announcesChanges && hasChanges()) {
+            cache.announce(session, changedTables);
+        }
         cache.committing(session, changedTables, () -> {
             try {
                 jta.commit();

@@ -15,7 +15,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 class PublicPassportValues implements PassportValues {
     private static final QueryCache.Query<Map<String, String>> COMMON =
-            new QueryCache.Query<>("passport_version", "rm_lot");
+            new QueryCache.Query<>(values -> 4 * values.toString().length(), "passport_version", "rm_lot");
 
     private final DeclaredPassports declared;
     private final PassportVersions versions;

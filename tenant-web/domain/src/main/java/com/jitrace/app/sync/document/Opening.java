@@ -15,7 +15,9 @@ import org.hibernate.Session;
 @Entity
 @Table(name = "opening")
 public class Opening {
-    public static final QueryCache.Query<List<Opening>> OF_COMMITMENTS = new QueryCache.Query<>("opening");
+    /** A result that lacks some may be outdated. */
+    public static final QueryCache.Query<List<Opening>> OF_COMMITMENTS =
+            new QueryCache.Query<>(found -> 500 * found.size(), "opening" + QueryCache.OLD_ROWS);
 
     @Id
     private String commitment;

@@ -73,9 +73,15 @@ public class KnownJourneys {
         PageKey key = new PageKey(position, item.batch(), item.index() / JourneyPage.ITEMS);
         Cursor cursor = cache.get(session, CURSOR, List.of(dueHeight), () -> Cursor.read(session));
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
-        return Optional.ofNullable(current ? pages.getIfPresent(key) : null)
-                .flatMap(page -> page.find(item.index(), cursor))
-                .orElseGet(() -> readAndLearn(session, brand, key, item.index()));
+        JourneyPage page = current ? pages.getIfPresent(key) : null;
+        if (page == null) {
+            return readAndLearn(session, brand, key, item.index());
+        }
+        return page.find(item.index(), cursor).orElseGet(() -> {
+            ItemAtCursor read = read(session, key.ref(), item.index());
+            page.learn(item.index(), read);
+            return read;
+        });
     }
 
     /** Never waits for the lock, because its holder may hang in the database. */

@@ -32,7 +32,7 @@ public class BatchOwners {
     /** The organisation that issued the batch; empty when the chain has no such batch, or its issuer is no organisation of this platform. */
     public Optional<OrganisationId> owner(String ref) {
         Optional<OrganisationId> before = Optional.ofNullable(known.getIfPresent(ref));
-        Optional<OrganisationId> owner = before.or(() -> databases.control(session ->
+        Optional<OrganisationId> owner = before.or(() -> databases.readControl(session ->
                 Optional.ofNullable(session.find(BatchReference.class, ref)).map(BatchReference::organisation)));
         owner.ifPresent(organisation -> known.put(ref, organisation));
         return owner;

@@ -34,6 +34,11 @@ class BlockProjection {
 
     /** Call it when another web node has applied blocks, so that this one does not answer from what it cached before them. */
     void appliedElsewhere(Session session) {
+        cache.recheck(session);
+    }
+
+    /** Call it in a transaction, when another read model has taken the place of the last. */
+    void replaced(Session session) {
         cache.invalidate(session);
     }
 

@@ -47,8 +47,8 @@ class ReadModelFollower {
 
     /** Drops what was cached from the former read model, and goes on from the cursor of the new one. */
     void replaced(OrganisationId organisation) {
-        databases.read(organisation, session -> {
-            projection.appliedElsewhere(session);
+        databases.of(organisation, session -> {
+            projection.replaced(session);
             return true;
         });
         follow(organisation, true);

@@ -20,8 +20,8 @@ class EverydayCostTest {
     private final TestChannel channel = TestChannel.of("Counted");
 
     @Test
-    void aVerdictReadsOnlyItsItemsChecks() {
-        String code = channel.code(1);
+    void theFirstVerdictOnAnItemNeedsNoStatement() {
+        String code = channel.code(5);
         verifying.verifyToProve(Optional.empty(), channel.code(0), Optional.empty());
 
         DatabaseWork work = application.count(() -> assertThat(verifying
@@ -31,7 +31,7 @@ class EverydayCostTest {
                 .isEqualTo(State.OPEN));
 
         long ofTheCounter = application.count(() -> {}).statements();
-        assertThat(work.statements() - ofTheCounter).isEqualTo(1);
+        assertThat(work.statements() - ofTheCounter).isZero();
     }
 
     @Test

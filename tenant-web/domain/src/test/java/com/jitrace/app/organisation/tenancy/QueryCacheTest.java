@@ -7,6 +7,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.hibernate.Session;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,43 @@ class QueryCacheTest {
     }
 
     @Test
+    void anUnchangedTableIsNotReadAgainAfterASecond() {
+        APPLICATION.clock().move(QueryCache.AGE_MAX);
+        read();
+        pastThisNode("UPDATE brand_colour SET colour = '#444444'");
+
+        APPLICATION.clock().move(QueryCache.AGE_MAX);
+
+        assertThat(read()).containsExactly("#111111");
+    }
+
+    @Test
+    void aCommitOutdatesTheResultsOfOtherNodes() {
+        QueryCache otherNode = new QueryCache(APPLICATION.clock());
+        Function<Session, List<String>> there =
+                session -> otherNode.get(session, query, List.of(), () -> COLOURS.texts(session));
+        assertThat(databases.read(ONE, there)).containsExactly("#111111");
+
+        commit("UPDATE brand_colour SET colour = '#222222'");
+        APPLICATION.clock().move(QueryCache.AGE_MAX);
+
+        assertThat(databases.read(ONE, there)).containsExactly("#222222");
+    }
+
+    @Test
+    void aQueryWithAnUnlistedTableIsReadAgainAfterASecond() {
+        QueryCache.Query<List<String>> busy = new QueryCache.Query<>("brand_colour", "outbox");
+        Function<Session, List<String>> colours =
+                session -> cache.get(session, busy, List.of(), () -> COLOURS.texts(session));
+        databases.read(ONE, colours);
+        pastThisNode("UPDATE brand_colour SET colour = '#444444'");
+
+        APPLICATION.clock().move(QueryCache.AGE_MAX);
+
+        assertThat(databases.read(ONE, colours)).containsExactly("#444444");
+    }
+
+    @Test
     void aTransactionAlwaysReads() {
         changeAsAnotherNode();
         assertThat(databases.<List<String>>of(ONE, this::colours)).containsExactly("#333333");
@@ -101,11 +139,15 @@ class QueryCacheTest {
     }
 
     private void changeAsAnotherNode() {
+        pastThisNode("UPDATE brand_colour SET colour = '#333333'");
+        pastThisNode("UPDATE table_version SET version = version + 1 WHERE name = 'brand_colour'");
+    }
+
+    private void pastThisNode(String sql) {
         databases.of(
                 ONE,
                 session -> session.doReturningWork(connection -> {
-                    try (PreparedStatement change =
-                            connection.prepareStatement("UPDATE brand_colour SET colour = '#333333'")) {
+                    try (PreparedStatement change = connection.prepareStatement(sql)) {
                         return change.executeUpdate();
                     }
                 }));

@@ -1,4 +1,4 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.text;
 
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.text.Normalizer2;

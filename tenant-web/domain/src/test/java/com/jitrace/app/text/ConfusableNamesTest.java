@@ -1,4 +1,4 @@
-package com.jitrace.app.organisation.tenancy;
+package com.jitrace.app.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
