@@ -11,8 +11,8 @@ final class CachedSubtrees implements Tiles.Source {
     /** About 8 MB. */
     private static final int ROOTS_MAX = 50_000;
 
-    /** Smaller subtrees are cheap and many. */
-    private static final int LEAVES_MIN = 16;
+    /** The parts of such a subtree are cheap and many, so they are cached only when a proof names them. */
+    private static final int LEAVES_READ_TOGETHER_MAX = 16;
 
     private record Span(long from, long to) {}
 
@@ -25,13 +25,16 @@ final class CachedSubtrees implements Tiles.Source {
 
     @Override
     public Hash hash(int level, long index) {
-        return tiles.hash(level, index);
+        int height = level * Tiles.HEIGHT;
+        return roots.get(new Span(index << height, (index + 1) << height), () -> tiles.hash(level, index));
     }
 
     @Override
     public Hash subtree(long from, long to) {
-        return to - from < LEAVES_MIN
-                ? tiles.subtree(from, to)
-                : roots.get(new Span(from, to), () -> Tiles.Source.super.subtree(from, to));
+        return roots.get(
+                new Span(from, to),
+                () -> to - from <= LEAVES_READ_TOGETHER_MAX
+                        ? tiles.subtree(from, to)
+                        : Tiles.Source.super.subtree(from, to));
     }
 }

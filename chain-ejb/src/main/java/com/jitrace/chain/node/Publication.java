@@ -28,7 +28,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 final class Publication implements AutoCloseable {
     private static final long PUBLISH_MILLIS_MIN = 1_000;
     private static final int RECENT_BLOCKS_MAX = 4;
-    private static final int PROOFS_MAX = 2_000;
+    private static final int PROOFS_MAX = 8_000;
     private static final int LEAF_BYTES_MAX = 4 << 20;
     private static final String ITEM = "item/";
 
@@ -38,7 +38,8 @@ final class Publication implements AutoCloseable {
             EntryProof last,
             StateStore.Snapshot snapshot,
             LruCache<Long, List<Hash>> paths,
-            LruCache<String, StateProof> states) {
+            LruCache<String, StateProof> states,
+            LruCache<StateTree.Place, Optional<StateTree.Node>> nodes) {
         long size() {
             return tip.log().size();
         }
@@ -90,7 +91,12 @@ final class Publication implements AutoCloseable {
                         blocks.certificate(tip.height()));
                 Optional<Published> old = published;
                 published = Optional.of(new Published(
-                        tip, proof, store.snapshot(), new LruCache<>(PROOFS_MAX), new LruCache<>(PROOFS_MAX)));
+                        tip,
+                        proof,
+                        store.snapshot(),
+                        new LruCache<>(PROOFS_MAX),
+                        new LruCache<>(PROOFS_MAX),
+                        new LruCache<>(PROOFS_MAX)));
                 publishedAt = now;
                 old.ifPresent(o -> o.snapshot().close());
             } catch (IOException e) {
@@ -190,7 +196,8 @@ final class Publication implements AutoCloseable {
     private static StateProof proveKey(Published at, String key) {
         State state = at.snapshot().state();
         Optional<CanonicalJson> value = state.value(key);
-        StateTree.Path path = StateTree.path(state, Overlay.path(key));
+        StateTree.Path path =
+                StateTree.path(place -> at.nodes().get(place, () -> state.node(place)), Overlay.path(key));
         return new StateProof(
                 key,
                 value,

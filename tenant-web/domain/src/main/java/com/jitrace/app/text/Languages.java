@@ -64,6 +64,15 @@ public final class Languages {
         return installed.options;
     }
 
+    /** Like {@link Language#ownName}, and faster for an installed one. */
+    public static String ownName(Language language) {
+        return options().stream()
+                .filter(option -> option.tag().equals(language.tag()))
+                .findFirst()
+                .map(Option::name)
+                .orElseGet(language::ownName);
+    }
+
     public static List<Language> all() {
         return options().stream().map(option -> new Language(option.tag())).toList();
     }

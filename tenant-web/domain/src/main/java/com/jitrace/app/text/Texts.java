@@ -1,12 +1,9 @@
 package com.jitrace.app.text;
 
-import com.ibm.icu.text.DateFormat;
 import com.ibm.icu.text.MessageFormat;
-import com.ibm.icu.util.TimeZone;
 import java.text.NumberFormat;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -133,7 +130,7 @@ public final class Texts {
                 .map(value -> value instanceof Translated words ? words.in(language) : value)
                 .toArray();
         try {
-            return new MessageFormat(text, language.formats()).format(arguments);
+            return Formats.message(text, language, arguments);
         } catch (IllegalArgumentException e) {
             // an operator's text may ask for the plural of what is no number
             LOG.log(Level.WARNING, "the text " + key + " in " + language + " does not fit its values", e);
@@ -155,16 +152,11 @@ public final class Texts {
 
     /** Like "October 5, 2026". */
     public String day(LocalDate day) {
-        return written(day, DateFormat.getDateInstance(DateFormat.LONG, language.formats()));
+        return Formats.day(day, language);
     }
 
     /** Like "October 2026". */
     public String month(YearMonth month) {
-        return written(month.atDay(1), DateFormat.getInstanceForSkeleton(DateFormat.YEAR_MONTH, language.formats()));
-    }
-
-    private static String written(LocalDate day, DateFormat format) {
-        format.setTimeZone(TimeZone.GMT_ZONE);
-        return format.format(day.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
+        return Formats.month(month, language);
     }
 }

@@ -1,103 +1,144 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.json.JsonFactory;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.EntryProof;
 import com.jitrace.chain.gateway.StateProof;
 import com.jitrace.chain.merkle.Hash;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Writes a proof as JSON (docs/spec/proof.md). States have the same form as in the chain's own interface, so that one checker reads both. */
+/**
+ * Writes a proof as JSON (docs/spec/proof.md). States have the same form as in the chain's own interface, so that one checker reads both. The text is
+ * joined from pieces, because most of them serve many items and are written only once.
+ */
 final class ProofJson {
-    private ProofJson() {}
+    private static final long SHARED_CHARACTERS_MAX = 12L << 20;
 
-    static JsonObjectBuilder of(Proof proof) {
-        JsonObjectBuilder json = JsonFactory.object().add("state", state(proof.state()));
+    /** @param name a state's key or an entry's index, whose proof the checkpoint determines */
+    private record Shared(String checkpoint, Object name) {}
+
+    private static final Cache<Shared, String> WRITTEN = Caffeine.newBuilder()
+            .maximumWeight(SHARED_CHARACTERS_MAX)
+            .weigher((Shared key, String text) -> text.length() + 150)
+            .executor(Runnable::run)
+            .build();
+
+    private final StringBuilder out;
+
+    ProofJson(StringBuilder out) {
+        this.out = out;
+    }
+
+    void write(Proof proof) {
+        out.append("{\"state\":");
+        state(proof.state());
         proof.serial()
-                .ifPresent(serial -> json.add(
-                        "serial",
-                        JsonFactory.object()
-                                .add("name", serial.name())
-                                .add("salt", serial.salt())
-                                .add("path", joined(serial.path()))
-                                .add("entry", serial.leaf())));
-        proof.item().ifPresent(item -> {
-            JsonArrayBuilder more = JsonFactory.array();
-            item.more().forEach(state -> more.add(state(state)));
-            JsonArrayBuilder entries = JsonFactory.array();
-            item.entries().forEach(entry -> entries.add(entry(entry)));
-            JsonArrayBuilder openings = JsonFactory.array();
-            item.said().openings().forEach(opened -> openings.add(opened(opened)));
-            json.add("item", item.id())
-                    .add("salt", HexFormat.of().formatHex(item.code().salt()))
-                    .add("codePath", joined(item.code().path()))
-                    .add("more", more)
-                    .add("entries", entries)
-                    .add("openings", openings);
-            item.said().sheet().ifPresent(sheet -> json.add("sheet", sheet));
+                .ifPresent(serial -> field("serial")
+                        .append(CanonicalJson.EMPTY
+                                .with("name", serial.name())
+                                .with("salt", serial.salt())
+                                .with("path", Hash.joined(serial.path()))
+                                .with("entry", serial.leaf())));
+        proof.item().ifPresent(this::item);
+        out.append('}');
+    }
+
+    private void item(Proof.OfItem item) {
+        CanonicalJson own = CanonicalJson.EMPTY
+                .with("item", item.id())
+                .with("salt", HexFormat.of().formatHex(item.code().salt()))
+                .with("codePath", Hash.joined(item.code().path()));
+        out.append(',')
+                .append(fieldsOf(item.said()
+                        .sheet()
+                        .map(sheet -> own.with("sheet", sheet))
+                        .orElse(own)));
+        array("more", item.more(), this::state);
+        array("entries", item.entries(), this::entry);
+        array("openings", item.said().openings(), opened -> {
+            out.append("{\"salt\":\"")
+                    .append(HexFormat.of().formatHex(opened.salt()))
+                    .append('"');
+            field("value").append(opened.value()).append('}');
         });
-        return json;
     }
 
-    private static JsonObjectBuilder entry(EntryProof entry) {
-        return JsonFactory.object()
-                .add("index", entry.index())
-                .add("leaf", text(entry.leaf()))
-                .add("inclusion", joined(entry.path()))
-                .add("checkpoint", entry.checkpoint());
+    private void entry(EntryProof entry) {
+        begin(entry.checkpoint(), entry.index(), () -> inLog(entry, "leaf"));
+        out.append('}');
     }
 
-    private static JsonObjectBuilder state(StateProof state) {
-        JsonObjectBuilder json = JsonFactory.object()
-                .add("key", state.key())
-                .add("path", joined(state.path()))
-                .add("blockLeaf", text(state.blockProof().leaf()))
-                .add("index", state.blockProof().index())
-                .add("inclusion", joined(state.blockProof().path()))
-                .add("checkpoint", state.blockProof().checkpoint());
-        state.value().ifPresent(value -> json.add("value", parsed(text(value.canonical()))));
-        state.terminal()
-                .ifPresent(leaf -> json.add(
-                        "end",
-                        JsonFactory.object()
-                                .add("path", leaf.path().hex())
-                                .add("valueHash", leaf.valueHash().hex())));
-        state.item().ifPresent(item -> {
-            JsonObjectBuilder place = JsonFactory.object()
-                    .add("ref", item.ref())
-                    .add("index", item.index())
-                    .add("path", joined(item.path()));
-            item.value().ifPresent(value -> place.add("value", parsed(text(value.canonical()))));
-            json.add("item", place);
+    private void state(StateProof state) {
+        EntryProof block = state.blockProof();
+        begin(block.checkpoint(), state.key(), () -> {
+            CanonicalJson json = withValue(
+                    CanonicalJson.EMPTY.with("key", state.key()).with("path", Hash.joined(state.path())),
+                    state.value());
+            return state.terminal()
+                    .map(leaf -> json.with(
+                            "end",
+                            CanonicalJson.EMPTY
+                                    .with("path", leaf.path().hex())
+                                    .with("valueHash", leaf.valueHash().hex())))
+                    .orElse(json);
         });
-        return json;
+        out.append(',').append(shared(block.checkpoint(), "blockLeaf", () -> inLog(block, "blockLeaf")));
+        state.item()
+                .ifPresent(item -> field("item")
+                        .append(withValue(
+                                CanonicalJson.EMPTY
+                                        .with("ref", item.ref())
+                                        .with("index", item.index())
+                                        .with("path", Hash.joined(item.path())),
+                                item.value())));
+        out.append('}');
     }
 
-    private static JsonObjectBuilder opened(Proof.Opened opened) {
-        return JsonFactory.object()
-                .add("salt", HexFormat.of().formatHex(opened.salt()))
-                .add("value", parsed(opened.value()));
+    /** Opens an object with shared fields and their checkpoint. */
+    private void begin(String checkpoint, Object name, Supplier<CanonicalJson> fields) {
+        out.append('{')
+                .append(shared(checkpoint, name, fields))
+                .append(',')
+                .append(shared(checkpoint, "checkpoint", () -> CanonicalJson.EMPTY.with("checkpoint", checkpoint)));
     }
 
-    private static JsonObject parsed(String json) {
-        return JsonFactory.read(json);
+    private static String shared(String checkpoint, Object name, Supplier<CanonicalJson> fields) {
+        return WRITTEN.get(new Shared(checkpoint, name), missing -> fieldsOf(fields.get()));
     }
 
-    private static String text(byte[] utf8) {
-        return new String(utf8, StandardCharsets.UTF_8);
+    private static CanonicalJson inLog(EntryProof entry, String leafField) {
+        return CanonicalJson.EMPTY
+                .with("index", entry.index())
+                .with(leafField, new String(entry.leaf(), StandardCharsets.UTF_8))
+                .with("inclusion", Hash.joined(entry.path()));
     }
 
-    /** The hashes joined and in base64, like in the chain's state bundles. */
-    private static String joined(List<Hash> hashes) {
-        byte[] bytes = new byte[hashes.size() * Hash.BYTES];
-        for (int i = 0; i < hashes.size(); i++) {
-            hashes.get(i).copyTo(bytes, i * Hash.BYTES);
+    private static CanonicalJson withValue(CanonicalJson json, Optional<CanonicalJson> value) {
+        return value.map(present -> json.with("value", present)).orElse(json);
+    }
+
+    /** Its text without the braces. */
+    private static String fieldsOf(CanonicalJson json) {
+        String text = json.toString();
+        return text.substring(1, text.length() - 1);
+    }
+
+    private StringBuilder field(String name) {
+        return out.append(",\"").append(name).append("\":");
+    }
+
+    private <T> void array(String name, List<T> values, Consumer<T> writer) {
+        field(name).append('[');
+        for (int i = 0; i < values.size(); i++) {
+            out.append(i == 0 ? "" : ",");
+            writer.accept(values.get(i));
         }
-        return Base64.getEncoder().encodeToString(bytes);
+        out.append(']');
     }
 }

@@ -15,9 +15,25 @@ import java.util.Optional;
 
 /** Writes a verdict as JSON; {@link ProofJson} writes its proof. */
 public final class VerdictJson {
+    private static final int USUAL_CHARACTERS = 20_000;
+
     private VerdictJson() {}
 
     public static JsonObject of(Verdict verdict, Optional<Proof> proof, Language language) {
+        return JsonFactory.read(text(verdict, proof, language));
+    }
+
+    public static String text(Verdict verdict, Optional<Proof> proof, Language language) {
+        StringBuilder text = new StringBuilder(USUAL_CHARACTERS).append(withoutProof(verdict, language));
+        proof.ifPresent(present -> {
+            text.setLength(text.length() - 1);
+            new ProofJson(text.append(",\"proof\":")).write(present);
+            text.append('}');
+        });
+        return text.toString();
+    }
+
+    private static JsonObject withoutProof(Verdict verdict, Language language) {
         JsonObjectBuilder json = JsonFactory.object()
                 .add("state", verdict.state().name())
                 .add("headline", new Wording(verdict, Texts.in(language)).recorded())
@@ -85,7 +101,6 @@ public final class VerdictJson {
             json.add("serial", verdict.serial());
         }
         verdict.owner().ifPresent(owner -> json.add("owner", owner(owner)));
-        proof.ifPresent(p -> json.add("proof", ProofJson.of(p)));
         return json.build();
     }
 

@@ -60,6 +60,10 @@ final class BatchCodes {
 
     /** The code of item i. */
     Code code(int index) {
+        return new Code(text(index));
+    }
+
+    private String text(int index) {
         if (index < 0 || index >= count) {
             throw new IllegalArgumentException("the batch has items 0 to " + (count - 1) + ", not " + index);
         }
@@ -67,7 +71,7 @@ final class BatchCodes {
         StringBuilder text = new StringBuilder(Code.LENGTH).append(ref);
         append(text, body.left());
         append(text, body.right());
-        return new Code(text.append(CrockfordBase32.check(text.toString())).toString());
+        return text.append(CrockfordBase32.check(text.toString())).toString();
     }
 
     /** The index of a code; empty when this batch has no such code. All checks always run, so that the time does not show which one failed. */
@@ -106,7 +110,7 @@ final class BatchCodes {
         sha256.update(ITEM_TAG);
         sha256.update(salt(index));
         sha256.update(gtin.value().getBytes(StandardCharsets.US_ASCII));
-        return sha256.digest(code(index).value().getBytes(StandardCharsets.US_ASCII));
+        return sha256.digest(text(index).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Whether the typed text has the length and the check symbol of a hidden code. */

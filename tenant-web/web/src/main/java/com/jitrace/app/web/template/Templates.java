@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Answers with an HTML template. Values are escaped for the place where they stand. */
 @ApplicationScoped
@@ -19,6 +21,7 @@ public class Templates {
     private static final int USUAL_PAGE_CHARACTERS = 24_000;
 
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
+    private final Map<String, PageGzip> gzipByStyles = new ConcurrentHashMap<>();
     private final StaticFiles files;
     private final PanelRenderer panels = new PanelRenderer();
     private final PublicChainFacts chain;
@@ -36,11 +39,16 @@ public class Templates {
             String template, Map<String, Object> values, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
-        parameters.put("parts", new PageParts(request, files, panel -> panels.html(panel, request, response), chain));
+        PageParts parts = new PageParts(request, files, panel -> panels.html(panel, request, response), chain);
+        parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);
         engine.render(template, parameters, html);
-        byte[] bytes = html.toString().getBytes(StandardCharsets.UTF_8);
+        Optional<byte[]> compressed = PageGzip.isAcceptedBy(request.getHeader("Accept-Encoding"))
+                ? gzipByStyles.computeIfAbsent(parts.styles(), PageGzip::new).compress(html.toString())
+                : Optional.empty();
+        compressed.ifPresent(any -> response.setHeader("Content-Encoding", "gzip"));
+        byte[] bytes = compressed.orElseGet(() -> html.toString().getBytes(StandardCharsets.UTF_8));
         response.setContentType("text/html;charset=UTF-8");
         response.setContentLength(bytes.length);
         response.getOutputStream().write(bytes);

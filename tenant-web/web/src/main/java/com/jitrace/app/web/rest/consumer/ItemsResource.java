@@ -19,7 +19,6 @@ import com.jitrace.app.web.security.address.RegionSources;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -143,11 +142,11 @@ public class ItemsResource {
         if (verdict.state() == State.UNKNOWN && !verdict.isGuessable()) {
             guesses.unknownCode(address.serial());
         }
-        JsonObject json = VerdictJson.of(
+        String json = VerdictJson.text(
                 verdict,
                 proving.prove(answer),
                 language.flatMap(Languages::ofConsumer).orElse(Language.ENGLISH));
         // bytes have a known length, so they are sent at once and not in chunks
-        return Response.ok(json.toString().getBytes(StandardCharsets.UTF_8)).build();
+        return Response.ok(json.getBytes(StandardCharsets.UTF_8)).build();
     }
 }
