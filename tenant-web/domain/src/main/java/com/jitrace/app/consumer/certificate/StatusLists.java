@@ -32,7 +32,8 @@ public class StatusLists {
     static final int BITS = 131_072;
 
     private static final List<String> MAKE_AN_OWNER = List.of("claim", "transfer", "recover");
-    private static final String SAME_ITEM = " FROM rm_event n WHERE n.ref = e.ref AND n.first_index = e.first_index";
+    private static final String SAME_ITEM =
+            " FROM rm_event n WHERE n.ref = e.ref AND n.span_level = 0 AND n.first_index = e.first_index";
     private static final Map<String, Sql> SET_IF = Map.of(
             "revocation",
                     Sql.of(

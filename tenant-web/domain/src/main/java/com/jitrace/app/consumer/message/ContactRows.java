@@ -23,8 +23,8 @@ record ContactRows(Session session) {
 
     /** With another index of rm_event, the database reads all steps of the batch for each contact. */
     private static final Sql OWNERSHIP_ENDED = Sql.of(
-            "EXISTS (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_item)"
-                    + " WHERE e.ref = c.ref AND e.act IN (?) AND e.first_index = c.item_index AND e.leaf_index > c.since_leaf)",
+            "EXISTS (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_span)"
+                    + " WHERE e.ref = c.ref AND e.span_level = 0 AND e.act IN (?) AND e.first_index = c.item_index AND e.leaf_index > c.since_leaf)",
             ENDING_ACTS);
 
     static Sql about(ItemName item) {

@@ -72,6 +72,10 @@ public record LabelText(
 
     /** A text with several labels names nothing, so that none of them is dropped unseen. */
     public static LabelText of(String seen) {
+        if (seen.length() == Code.LENGTH && !seen.startsWith("00") && CrockfordBase32.areSymbols(seen)) {
+            // the usual case, of which one request can have thousands
+            return new LabelText("", seen, "", "", "", "", "");
+        }
         return seen.length() > CHARACTERS_MAX || hasSeveral(seen) ? NOTHING : ofOne(seen);
     }
 

@@ -179,8 +179,15 @@ record OpenRows(Session session) {
                 now);
     }
 
-    void submitted(String batchId, long now) {
-        change(List.of(batchId), Sql.of("state = 'SUBMITTED'"), now);
+    /** Only the first row is marked, because only it is asked. */
+    void submitted(Head batch, long now) {
+        Sql.of(
+                        "UPDATE outbox FORCE INDEX (PRIMARY) SET state = 'SUBMITTED', changed_at = ? WHERE id = ? AND batch_id = ? AND "
+                                + IS_OPEN,
+                        now,
+                        batch.id(),
+                        batch.batchId())
+                .execute(session);
     }
 
     /** The chain has the signed bytes from now on. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -34,6 +36,16 @@ import org.hibernate.Session;
 public class Outbox {
     private static final int PAGE_ROWS_MAX = 200;
     private static final QueryCache.Query<Boolean> ANY_OPEN = new QueryCache.Query<>("outbox");
+
+    private static final int PARSED_CHARACTERS_MAX = 1 << 20;
+
+    /** Each request of a busy organisation meets the same pending decisions. */
+    private final LoadingCache<OpenRows.Unparsed, OnTheWay> parsed = Caffeine.newBuilder()
+            .maximumWeight(PARSED_CHARACTERS_MAX)
+            .weigher((OpenRows.Unparsed row, OnTheWay decision) ->
+                    row.statements().length())
+            .executor(Runnable::run)
+            .build(OpenRows.Unparsed::parse);
 
     private final Databases databases;
     private final Clock clock;
@@ -153,7 +165,7 @@ public class Outbox {
     public List<OnTheWay> onTheirWay(Session session, List<BatchItems> items, int rowsMax) {
         return new OpenRows(session)
                 .decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX)).stream()
-                        .map(OpenRows.Unparsed::parse)
+                        .map(parsed::get)
                         .toList();
     }
 
@@ -161,7 +173,7 @@ public class Outbox {
     public Optional<List<OnTheWay>> allOnTheirWay(Session session, List<BatchItems> items, int limit) {
         return Optional.of(new OpenRows(session).decisions(items, limit))
                 .filter(rows -> rows.size() < limit)
-                .map(rows -> rows.stream().map(OpenRows.Unparsed::parse).toList());
+                .map(rows -> rows.stream().map(parsed::get).toList());
     }
 
     /** The packings that are not certified yet. */

@@ -33,7 +33,7 @@ class SettlingBatches {
     }
 
     void submitted(OrganisationId organisation, OpenRows.Head batch) {
-        change(organisation, session -> new OpenRows(session).submitted(batch.batchId(), clock.millis()));
+        change(organisation, session -> new OpenRows(session).submitted(batch, clock.millis()));
     }
 
     void expired(OrganisationId organisation, OpenRows.Head batch) {

@@ -51,11 +51,10 @@ public record EventRows(Session session) {
     /** The items of the short steps in or just before this span. */
     public List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
         return Sql.of(
-                        "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_item) WHERE ref = ? AND first_index BETWEEN ? AND ? AND last_index - first_index < ? LIMIT ?",
+                        "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND span_level IN (0, 1) AND first_index BETWEEN ? AND ? LIMIT ?",
                         ref,
                         items.first() - SHORT_ITEMS_MAX,
                         items.last(),
-                        SHORT_ITEMS_MAX,
                         rowsMax)
                 .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
     }

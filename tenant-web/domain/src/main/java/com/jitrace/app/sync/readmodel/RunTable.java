@@ -1,10 +1,16 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.runstart.RunStarts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +64,9 @@ public enum RunTable {
     private static final int SCATTERED_SPANS_MIN = 16;
     private static final int SPANS_PER_TRIED_ROW = 4;
 
+    @SuppressWarnings("ImmutableEnumChecker") // no result depends on them
+    private final RunStarts hints = new RunStarts();
+
     private final String table;
     private final String columns;
     private final String replacing;
@@ -81,6 +90,30 @@ public enum RunTable {
      * @param spans ascending and disjoint
      */
     List<Run> read(Session session, String ref, List<Run.Span> spans) {
+        if (spans.size() <= 1) {
+            return search(session, ref, spans);
+        }
+        Map<Run.Span, Integer> hinted = new LinkedHashMap<>();
+        spans.forEach(span -> hints.upTo(ref, span.first()).ifPresent(start -> hinted.put(span, start)));
+        NavigableMap<Integer, Run> runs = new TreeMap<>();
+        read(
+                        session,
+                        ref,
+                        List.copyOf(hinted.keySet()),
+                        some -> some.stream().map(hinted::get).toList(),
+                        Integer.MAX_VALUE)
+                .forEach(run -> runs.put(run.first(), run));
+        List<Run.Span> missed = spans.stream()
+                .filter(span -> runs.subMap(hinted.getOrDefault(span, span.first() + 1), span.first() + 1)
+                        .isEmpty())
+                .toList();
+        search(session, ref, missed).forEach(run -> runs.put(run.first(), run));
+        runs.keySet().forEach(start -> hints.note(ref, start, true));
+        return List.copyOf(runs.values());
+    }
+
+    private List<Run> search(Session session, String ref, List<Run.Span> spans) {
+        Function<List<Run.Span>, List<?>> starts = some -> starts(session, ref, some);
         if (spans.size() >= SCATTERED_SPANS_MIN) {
             // one range is cheaper than a look-up for each span, if it has few runs
             int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
@@ -89,19 +122,25 @@ public enum RunTable {
                     ref,
                     List.of(new Run.Span(
                             spans.getFirst().first(), spans.getLast().last())),
+                    starts,
                     rowsMax);
             if (all.size() < rowsMax) {
                 return all;
             }
         }
-        return read(session, ref, spans, Integer.MAX_VALUE);
+        return read(session, ref, spans, starts, Integer.MAX_VALUE);
     }
 
-    private List<Run> read(Session session, String ref, List<Run.Span> spans, int rowsPerQueryMax) {
+    private List<Run> read(
+            Session session,
+            String ref,
+            List<Run.Span> spans,
+            Function<List<Run.Span>, List<?>> startsOf,
+            int rowsPerQueryMax) {
         List<Run> runs = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
             List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
-            List<?> starts = starts(session, ref, some);
+            List<?> starts = startsOf.apply(some);
             List<Sql> ranges = IntStream.range(0, some.size())
                     .mapToObj(i -> Sql.of(
                             "first_index BETWEEN ? AND ?",
@@ -156,6 +195,7 @@ public enum RunTable {
     }
 
     void delete(Session session, String ref, List<Integer> firstIndices) {
+        firstIndices.forEach(index -> hints.note(ref, index, false));
         for (int from = 0; from < firstIndices.size(); from += SPANS_PER_QUERY_MAX) {
             Sql.of(
                             "DELETE FROM " + table + " WHERE ref = ? AND first_index IN (?)",

@@ -110,6 +110,29 @@ class ScatteredItemsTest {
         assertThat(runs()).as("equal neighbours in one row").hasSize(changesOf(holders));
     }
 
+    @Test
+    void runsAreFoundAlthoughAnotherReadModelHasOtherOnes() {
+        List<Run.Span> asked = List.of(new Run.Span(50, 50), new Run.Span(150, 150));
+        for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 200)))) {
+            empty();
+            DATABASES.of(ORGANISATION, session -> {
+                RunBuffer written = new RunBuffer(session, RunTable.READ_MODEL);
+                held.forEach(span -> written.change(
+                        "0THER",
+                        new Run.Span(Math.max(0, span.first() - 5), span.last()),
+                        state -> state.withCustodian(BRAND)));
+                written.flush();
+
+                RunBuffer read = new RunBuffer(session, RunTable.READ_MODEL);
+                read.preload("0THER", asked);
+                return assertThat(asked)
+                        .flatMap(span -> read.within("0THER", span))
+                        .extracting(run -> run.state().custodian())
+                        .containsExactly(BRAND, BRAND);
+            });
+        }
+    }
+
     private static int changesOf(String[] holders) {
         int runs = 0;
         for (int i = 0; i < holders.length; i++) {
