@@ -33,12 +33,14 @@ class AvailabilityIT {
     private static final String HOST = "127.0.0.1";
     private static final String FAILOVER = "failover";
     private static final int ANSWER_MILLIS_MAX = 2_000;
+    private static final int RECALL_MILLIS_MAX = 1_000;
 
     private final Path war = Running.root().resolve("platform-ear/micro/target/jitrace-upgraded");
     private final int port = PortHolder.choose(HOST, 0);
     private final String url = "http://" + HOST + ":" + port;
     private final Map<String, String> settings = new HashMap<>();
     private long readinessMillis;
+    private long recallMillis;
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS) // four starts
@@ -85,6 +87,7 @@ class AvailabilityIT {
                     codes);
             try (trade) {
                 trade.awaitSales();
+                recall(brand, codes.size() - 2, codes.get(codes.size() - 2), second);
                 upgrade(trade, database, List.of(second, first));
                 failOver(trade, database, first);
                 trade.begin("killed node");
@@ -94,10 +97,26 @@ class AvailabilityIT {
             }
             first.usesIpv6AndTheAuthoritiesOfTheJdk();
             judge(trade, brand);
+            MeasuredProduct.say(
+                    "recall on the second node after %d ms; readiness after %d ms", recallMillis, readinessMillis);
+            assertThat(recallMillis).isLessThanOrEqualTo(RECALL_MILLIS_MAX);
             assertThat(readinessMillis).isLessThan(ANSWER_MILLIS_MAX);
         } finally {
             DataFolder.delete(war);
         }
+    }
+
+    /** The other node has the item's facts in its caches. */
+    private void recall(Client brand, int index, String code, WebNode other) {
+        String verdict = other.url() + "/c/" + code + "?format=json";
+        assertThat(Web.get(verdict).body()).contains("\"state\":\"OPEN\"");
+        brand.postApproved("/api/v1/recalls", """
+        {"batch":"%s","first":%d,"last":%2$d,"reason":"It may burst","remedy":"Bring it back"}""".formatted(code.substring(0, 5), index));
+        long begun = System.nanoTime();
+        assertThat(Deadline.await(
+                        Duration.ofMinutes(1), () -> Web.get(verdict).body().contains("\"state\":\"RECALLED\"")))
+                .isTrue();
+        recallMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis();
     }
 
     private void upgrade(SteadyTrade trade, ReplicatedDatabase database, List<WebNode> nodes) throws Exception {

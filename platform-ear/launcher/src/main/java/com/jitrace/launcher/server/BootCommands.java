@@ -51,7 +51,7 @@ final class BootCommands {
         String property = "set resources.jdbc-connection-pool." + name + ".property.";
         return List.of(
                 "create-jdbc-connection-pool --datasourceclassname=com.mysql.cj.jdbc.MysqlDataSource"
-                        + " --restype=javax.sql.DataSource --steadypoolsize=2 --maxpoolsize=48 --poolresize=2 --wrapjdbcobjects=false"
+                        + " --restype=javax.sql.DataSource --steadypoolsize=8 --maxpoolsize=48 --poolresize=2 --wrapjdbcobjects=false"
                         + " --maxwait=10000 --isconnectvalidatereq=true --validateatmostonceperiod=1 --validationmethod=custom-validation"
                         + " --validationclassname=org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation " + name,
                 property + "user=${ENV=" + DatabaseSettings.name(server, "USER") + "}",

@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.tenancy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -37,6 +38,7 @@ final class ServerPool {
     private final ReentrantLock retrying = new ReentrantLock();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong triedAt = new AtomicLong(System.nanoTime());
+    private volatile OptionalLong servedAt = OptionalLong.empty();
     private volatile boolean failing;
 
     /** Whether a wait has run out since the pool last gave a connection. */
@@ -87,11 +89,11 @@ final class ServerPool {
         }
         CompletableFuture<Connection> attempt = borrowElsewhere();
         try {
-            return attempt.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return await(attempt, limit);
         } catch (ExecutionException e) {
             throw new NoConnection(String.valueOf(e.getMessage()), e);
         } catch (TimeoutException e) {
-            silent = true;
+            silent = !isServing(limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -100,6 +102,23 @@ final class ServerPool {
         }
         silent = false;
         return attempt.join();
+    }
+
+    /** A pool that is growing opens one connection after the other. It gets half as long again, since its server does answer. */
+    private Connection await(CompletableFuture<Connection> attempt, Duration limit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        try {
+            return attempt.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            if (!isServing(limit)) {
+                throw e;
+            }
+            return attempt.get(limit.toNanos() / 2, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private boolean isServing(Duration limit) {
+        return servedAt.stream().anyMatch(last -> System.nanoTime() - last < limit.toNanos() / 2);
     }
 
     /** A connection that comes after the result was cancelled goes back to the pool. */
@@ -131,6 +150,7 @@ final class ServerPool {
         waiting.incrementAndGet();
         try {
             Connection connection = pool.getConnection();
+            servedAt = OptionalLong.of(System.nanoTime());
             silent = false;
             return connection;
         } catch (SQLException e) {
