@@ -32,3 +32,4 @@ SELECT MIN(stage) INTO @stage FROM item_check_day;
 INSERT INTO item_check_day (ref, item_index, epoch_day, stage, place, guessed, checks, wrong_inner_codes, second_claims)
 SELECT ref, k * 20, at DIV 86400000, @stage, place, FALSE, 1 + i % 9, 0, 0 FROM g;
 ANALYZE TABLE product, production_lot, code_batch, rm_batch, rm_unit, rm_run, rm_event, rm_holding, rm_sale, check_day, item_check_sum, item_check_day;
+UPDATE table_version SET version = version + 1;

@@ -3,3 +3,4 @@ INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, it
 WITH RECURSIVE t (k) AS (SELECT 10 UNION ALL SELECT k + 1 FROM t WHERE k < 23)
 SELECT ref, brand, '', CONCAT('TR-', k), 'released', product_id, k, block_time FROM rm_batch, t WHERE leaf_index >= 1000000;
 UPDATE product SET name = '=1+1 Wine' WHERE name = 'Wine 0007';
+UPDATE table_version SET version = version + 1;

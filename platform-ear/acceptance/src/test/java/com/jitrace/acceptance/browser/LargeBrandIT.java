@@ -80,6 +80,7 @@ class LargeBrandIT {
     /** Further first pages, orders and filters. */
     private static final String ARRANGED = """
             goods.xhtml?sort=-product | Wine 4999
+            goods.xhtml?sort=product | Wine 0000
             goods.xhtml?sort=-holder | Partner 298
             products.xhtml?sort=-product | Wine 4999
             products.xhtml?sort=-inMarket | 1–50 of 5,00

@@ -22,8 +22,11 @@ import org.hibernate.Session;
  * @param confirmed the same for the receivers of deliveries that the brand has confirmed
  */
 public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
+    /** The one table that {@linkplain #prepared prepared} conditions read. */
+    public static final String CONFIRMATIONS = "delivery_confirmation";
+
     /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("delivery_confirmation");
+    public static final List<String> EXPORTED_TABLES = List.of(CONFIRMATIONS);
 
     private static final Sql SILENT = PartnerRows.silentUnless(Holdings.hasHeldGoods("p.party_id"));
 
@@ -35,9 +38,9 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
         this(table, now, SILENT, CONFIRMED);
     }
 
-    /** The same with the partners read beforehand, which is faster in a query over all goods. */
+    /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
     public Arrivals prepared(Session session) {
-        return new Arrivals(table, now, ids(session, silent), ids(session, confirmed));
+        return new Arrivals(table, Holdings.lastDue(session, now), ids(session, silent), ids(session, confirmed));
     }
 
     /** An empty list would become NULL, and so would its negation. */

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Sums up the goods that the signed-in organisation follows, its sales, and the checks of its own products. */
 @ApplicationScoped
@@ -30,6 +32,14 @@ import java.util.stream.Collectors;
 public class SummingUp {
     private static final int CHECKS_MIN = 2;
     private static final int OFTEN_CHECKED_MAX = 10;
+
+    /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
+    private static final QueryCache.Query<Map<String, Figures>> GOODS = sumsOver("rm_holding", Arrivals.CONFIRMATIONS);
+
+    private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver("rm_sale");
+    private static final QueryCache.Query<Map<String, Figures>> CHECKS = sumsOver("check_day");
+
+    private record Sums(QueryCache.Query<Map<String, Figures>> kind, Sql query) {}
 
     /** The sums name the product only for the organisation's own goods. */
     private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
@@ -50,9 +60,11 @@ public class SummingUp {
     private final KnownNames names;
     private final CurrentUser user;
     private final Clock clock;
+    private final QueryCache cache;
 
     @Inject
-    SummingUp(Databases databases, KnownNames names, CurrentUser user, Clock clock) {
+    SummingUp(Databases databases, KnownNames names, CurrentUser user, Clock clock, QueryCache cache) {
+        this.cache = cache;
         this.databases = databases;
         this.names = names;
         this.user = user;
@@ -116,37 +128,45 @@ public class SummingUp {
     }
 
     private Sql placeOfGoods(Arrivals arrivals) {
-        return databases.of(user.required().organisation(), arrivals::place);
+        return databases.read(user.required().organisation(), arrivals::place);
     }
 
-    private Sql goods(Function<Arrivals, Sql> key, Cut cut) {
+    private Sums goods(Function<Arrivals, Sql> key, Cut cut) {
         Arrivals arrivals =
-                databases.of(user.required().organisation(), new Arrivals("rm_holding", clock.millis())::prepared);
-        return Sql.of(
-                "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
-                        + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
-                key.apply(arrivals),
-                arrivals.isOnTheWay(),
-                arrivals.isLate(),
-                names.followed(),
-                names.batches("", cut.product()),
-                cut.place().isEmpty() ? GoodsFilter.at("") : GoodsFilter.at(cut.place(), placeOfGoods(arrivals)));
+                databases.read(user.required().organisation(), new Arrivals("rm_holding", clock.millis())::prepared);
+        return new Sums(
+                GOODS,
+                Sql.of(
+                        "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
+                                + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
+                        key.apply(arrivals),
+                        arrivals.isOnTheWay(),
+                        arrivals.isLate(),
+                        names.followed(),
+                        names.batches("", cut.product()),
+                        cut.place().isEmpty()
+                                ? GoodsFilter.at("")
+                                : GoodsFilter.at(cut.place(), placeOfGoods(arrivals))));
     }
 
-    private Sql sales(String key, Cut cut) {
-        return Sql.of(
-                "SELECT " + key + " AS name, 0, 0, 0, SUM(items), 0 FROM rm_sale"
-                        + " WHERE ? AND (product_id <> '' OR custodian IN (?)) AND ? GROUP BY name",
-                within(cut),
-                names.ownParties(),
-                names.batches("", cut.product()));
+    private Sums sales(String key, Cut cut) {
+        return new Sums(
+                SALES,
+                Sql.of(
+                        "SELECT " + key + " AS name, 0, 0, 0, SUM(items), 0 FROM rm_sale"
+                                + " WHERE ? AND (product_id <> '' OR custodian IN (?)) AND ? GROUP BY name",
+                        within(cut),
+                        names.ownParties(),
+                        names.batches("", cut.product())));
     }
 
-    private Sql checks(String key, Cut cut) {
-        return Sql.of(
-                "SELECT " + key + " AS name, 0 AS stock, 0 AS way, 0 AS late, 0 AS sold, SUM(checks) AS checks"
-                        + " FROM check_day WHERE ? GROUP BY name",
-                within(cut).andIf(!cut.product().isEmpty(), "product_id = ?", Sql.ascii(cut.product())));
+    private Sums checks(String key, Cut cut) {
+        return new Sums(
+                CHECKS,
+                Sql.of(
+                        "SELECT " + key + " AS name, 0 AS stock, 0 AS way, 0 AS late, 0 AS sold, SUM(checks) AS checks"
+                                + " FROM check_day WHERE ? GROUP BY name",
+                        within(cut).andIf(!cut.product().isEmpty(), "product_id = ?", Sql.ascii(cut.product()))));
     }
 
     private Sql within(Cut cut) {
@@ -156,23 +176,38 @@ public class SummingUp {
                 GoodsFilter.at(cut.place()));
     }
 
-    private Map<String, Figures> read(Sql... queries) {
-        return databases.of(
-                user.required().organisation(),
-                session -> Arrays.stream(queries)
-                        .flatMap(query -> query
-                                .list(
-                                        session,
-                                        row -> Map.entry(
-                                                row.getString(1),
-                                                new Figures(
-                                                        row.getLong(2),
-                                                        row.getLong(3),
-                                                        row.getLong(4),
-                                                        row.getLong(5),
-                                                        row.getLong(6))))
-                                .stream())
-                        .filter(one -> !one.getValue().equals(Figures.NONE))
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus)));
+    /** A query that names each partner has about 100 KB. */
+    private static QueryCache.Query<Map<String, Figures>> sumsOver(String... tables) {
+        return new QueryCache.Query<>(sums -> 100_000 + 200 * sums.size(), tables);
+    }
+
+    private Map<String, Figures> read(Sums... all) {
+        return databases.read(user.required().organisation(), session -> {
+            // an open page is renewed only once for a change at another web node
+            cache.recheck(session);
+            return Arrays.stream(all)
+                    .flatMap(sums -> cache
+                            .get(session, sums.kind(), sums.query().asKey(), () -> figures(session, sums.query()))
+                            .entrySet()
+                            .stream())
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
+        });
+    }
+
+    private static Map<String, Figures> figures(Session session, Sql query) {
+        return query
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Figures(
+                                        row.getLong(2),
+                                        row.getLong(3),
+                                        row.getLong(4),
+                                        row.getLong(5),
+                                        row.getLong(6))))
+                .stream()
+                .filter(one -> !one.getValue().equals(Figures.NONE))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
     }
 }

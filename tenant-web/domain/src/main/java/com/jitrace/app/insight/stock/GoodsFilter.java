@@ -34,6 +34,12 @@ public record GoodsFilter(String text, String product, String holder, String pla
         return new GoodsFilter("", "", "", "", stage);
     }
 
+    boolean dependsOnArrivals() {
+        return !holder.isEmpty()
+                || !place.isEmpty()
+                || List.of(Stage.STOCK, Stage.WAY, Stage.LATE).contains(stage);
+    }
+
     /** @param placeOfRow read only if the filter names a place */
     Sql condition(KnownNames names, Arrivals arrivals, Supplier<Sql> placeOfRow) {
         List<String> holders = holder.equals(SELF) ? names.ownParties() : List.of(Sql.ascii(holder));

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,11 +17,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parties and products that the signed-in organisation knows by name, read once in a request. */
 @RequestScoped
 public class KnownNames {
+    private static final QueryCache.Query<Map<String, BatchProduct>> OWN_PRODUCTS =
+            new QueryCache.Query<>(all -> 300 * all.size(), "product");
+
+    /** More take longer to send and parse than to find again. */
+    private static final int NAMED_BATCHES_MAX = 200;
+
     /** The product of a batch. */
     public record BatchProduct(OrganisationId brand, String id, String name) {}
 
@@ -31,9 +39,12 @@ public class KnownNames {
     private final Map<List<String>, Sql> batches = new HashMap<>();
     private @Nullable List<Party> own;
     private @Nullable Map<String, String> names;
+    private final QueryCache cache;
 
     @Inject
-    KnownNames(Databases databases, Organisations organisations, Partners partners, CurrentUser user) {
+    KnownNames(
+            Databases databases, Organisations organisations, Partners partners, CurrentUser user, QueryCache cache) {
+        this.cache = cache;
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
@@ -76,13 +87,16 @@ public class KnownNames {
     /** The organisation's own products, by their id. */
     public Map<String, BatchProduct> ownProducts() {
         OrganisationId self = user.required().organisation();
-        return databases
-                .of(
-                        self,
-                        session -> Catalogue.allNames()
-                                .list(session, row -> new BatchProduct(self, row.getString(1), row.getString(2))))
-                .stream()
-                .collect(Collectors.toMap(BatchProduct::id, product -> product));
+        return databases.read(
+                self,
+                session -> cache.get(
+                        session,
+                        OWN_PRODUCTS,
+                        List.of(),
+                        () -> Catalogue.allNames()
+                                .list(session, row -> new BatchProduct(self, row.getString(1), row.getString(2)))
+                                .stream()
+                                .collect(Collectors.toUnmodifiableMap(BatchProduct::id, product -> product))));
     }
 
     /** The products of batches, by the batch; the caller has found the batches in this organisation's read model. */
@@ -93,7 +107,7 @@ public class KnownNames {
                 refs);
         for (Party party : refs.isEmpty() ? List.<Party>of() : own()) {
             databases
-                    .of(
+                    .read(
                             party.tenant(),
                             session -> query.list(
                                     session,
@@ -115,13 +129,21 @@ public class KnownNames {
             return Sql.of("TRUE");
         }
         Sql query = Sql.of("SELECT b.ref FROM ?", orders(text, product));
-        return batches.computeIfAbsent(
-                List.of(text, product),
-                asked -> Sql.of(
+        return batches.computeIfAbsent(List.of(text, product), asked -> among(query));
+    }
+
+    private Sql among(Sql refs) {
+        OrganisationId self = user.required().organisation();
+        List<String> own = databases.read(self, Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX)::texts);
+        List<String> others = own().stream()
+                .filter(party -> !party.tenant().equals(self))
+                .flatMap(party -> databases.read(party.tenant(), refs::texts).stream())
+                .toList();
+        return own.size() < NAMED_BATCHES_MAX
+                ? Sql.of(
                         "ref IN (?)",
-                        own().stream()
-                                .flatMap(party -> databases.of(party.tenant(), query::texts).stream())
-                                .toList()));
+                        Stream.concat(own.stream(), others.stream()).toList())
+                : Sql.of("(ref IN (?) OR ref IN (?))", refs, others);
     }
 
     /** The orders {@code b} with their products {@code p} that fit. */

@@ -7,9 +7,10 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +18,6 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,17 +32,19 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ListingGoods {
-    private static final String KEY = "ref, custodian, addressee, place, status";
-
-    private static final String NEWEST_FIRST = ("since, " + KEY).replace(",", " DESC,") + " DESC";
+    /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
+    private static final QueryCache.Query<Long> TOTAL =
+            new QueryCache.Query<>(total -> 100_000, "rm_holding", "product", "code_batch", Arrivals.CONFIRMATIONS);
 
     private final Databases databases;
     private final KnownNames names;
     private final CurrentUser user;
     private final Clock clock;
+    private final QueryCache cache;
 
     @Inject
-    ListingGoods(Databases databases, KnownNames names, CurrentUser user, Clock clock) {
+    ListingGoods(Databases databases, KnownNames names, CurrentUser user, Clock clock, QueryCache cache) {
+        this.cache = cache;
         this.databases = databases;
         this.names = names;
         this.user = user;
@@ -50,45 +52,36 @@ public class ListingGoods {
     }
 
     public ListRows<GoodsRow> list(GoodsFilter filter, ListQuery query) {
+        OrganisationId self = user.required().organisation();
         Sql movable = movable();
-        SqlList list = new SqlList(KEY, Sql.of("rm_holding WHERE ?", condition(filter)), NEWEST_FIRST)
-                .sortable("items", "items")
-                .sortable("since", "since")
-                .sortable("batch", "ref")
-                .sortable(
-                        "product",
-                        Sql.of("(SELECT LEFT(name, 60) FROM product WHERE id = product_id)"),
-                        Sql.of("FIELD(ref, ?)", query.sort().equals("product") ? batchesOfOthersByName() : List.of()))
-                .sortable(
-                        "holder",
-                        Sql.of(
-                                "FIELD(CAST(custodian AS BINARY), ?)",
-                                query.sort().equals("holder") ? byName(names.parties(), name -> name) : List.of()));
-        return databases.of(
-                user.required().organisation(),
-                session -> list.read(session, query, rest -> rows(session, movable, rest)));
+        Sql condition = condition(filter);
+        long total = total(filter, "COUNT(*)", condition);
+        GoodsOrder order = new GoodsOrder(query, databases, self, names);
+        Function<Sql, ListRows<GoodsRow>> among = some -> order.of(some)
+                .read(total, query, rest -> databases.read(self, session -> rows(session, movable, rest)));
+        return order.beginning()
+                .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
+                .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
+                .orElseGet(() -> among.apply(condition));
+    }
+
+    /** Incoming goods depend on further tables, and are found by an index. */
+    private long total(GoodsFilter filter, String expression, Sql condition) {
+        Sql query = Sql.of("SELECT " + expression + " FROM rm_holding WHERE ?", condition);
+        return databases.read(user.required().organisation(), session -> {
+            cache.recheck(session);
+            return filter.stage() == GoodsFilter.Stage.INCOMING
+                    ? query.number(session)
+                    : cache.get(session, TOTAL, query.asKey(), () -> query.number(session));
+        });
     }
 
     /** The rows that have been at this stage longest; the others are not counted. */
     public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
-        Sql source = Sql.of("rm_holding WHERE ? ORDER BY since, " + KEY + " LIMIT ?", condition(filter), rowsMax);
+        Sql source =
+                Sql.of("rm_holding WHERE ? ORDER BY since, " + GoodsOrder.KEY + " LIMIT ?", condition(filter), rowsMax);
         Sql movable = movable();
         return databases.of(user.required().organisation(), session -> rows(session, movable, source));
-    }
-
-    /** The names of their products are in the brands' databases. */
-    private List<String> batchesOfOthersByName() {
-        List<String> refs = databases.of(
-                user.required().organisation(),
-                Sql.of("SELECT DISTINCT ref FROM rm_holding WHERE product_id = '' AND ?", names.followed())::texts);
-        return byName(names.products(refs), KnownNames.BatchProduct::name);
-    }
-
-    private static <T> List<String> byName(Map<String, T> things, Function<T, String> name) {
-        return things.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.comparing(name, String.CASE_INSENSITIVE_ORDER)))
-                .map(Map.Entry::getKey)
-                .toList();
     }
 
     /** Newest first, for programs; it counts only the first rows. */
@@ -101,32 +94,32 @@ public class ListingGoods {
                         session,
                         source,
                         number,
-                        limit -> rows(session, movable, Sql.of("? ORDER BY " + NEWEST_FIRST + " ?", source, limit))));
+                        limit -> rows(
+                                session,
+                                movable,
+                                Sql.of("? ORDER BY " + GoodsOrder.NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
     public long items(GoodsFilter filter) {
-        return sum(condition(filter));
+        return total(filter, "SUM(items)", condition(filter));
     }
 
     /** The number of items that fit and whose next step this organisation can record. */
     public long movableItems(GoodsFilter filter) {
-        return sum(Sql.of("? AND ?", condition(filter), movable()));
+        return total(filter, "SUM(items)", Sql.of("? AND ?", condition(filter), movable()));
     }
 
     private Sql condition(GoodsFilter filter) {
-        Arrivals arrivals = arrivals();
+        Arrivals arrivals = filter.dependsOnArrivals()
+                ? databases.read(user.required().organisation(), arrivals()::prepared)
+                : arrivals();
         return filter.condition(
                 names, arrivals, () -> databases.of(user.required().organisation(), arrivals::place));
     }
 
     private Arrivals arrivals() {
         return new Arrivals("rm_holding", clock.millis());
-    }
-
-    private long sum(Sql condition) {
-        return databases.of(
-                user.required().organisation(), Sql.of("SELECT SUM(items) FROM rm_holding WHERE ?", condition)::number);
     }
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
@@ -156,7 +149,7 @@ public class ListingGoods {
 
     /** The countries in which it has seen goods, and those to which goods were sent. */
     public List<String> countries() {
-        return databases.of(user.required().organisation(), ListingGoods::places).stream()
+        return databases.read(user.required().organisation(), ListingGoods::places).stream()
                 .filter(place -> !place.isEmpty())
                 .map(region -> region.substring(0, 2))
                 .distinct()
@@ -225,7 +218,7 @@ public class ListingGoods {
 
     private List<GoodsRow> rows(Session session, Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
+                        "SELECT " + GoodsOrder.KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
                         arrivals().isLate(),
                         movable,
                         arrivals().isDelivered(),

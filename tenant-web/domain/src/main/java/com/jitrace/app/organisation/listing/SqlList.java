@@ -45,7 +45,11 @@ public final class SqlList {
 
     /** For small rows, since an export holds all of them. The reader gets everything after FROM. */
     public <T> ListRows<T> read(Session session, ListQuery query, Function<Sql, List<T>> reader) {
-        long total = Sql.of("SELECT COUNT(*) FROM ?", source).number(session);
+        return read(Sql.of("SELECT COUNT(*) FROM ?", source).number(session), query, reader);
+    }
+
+    /** The same for a caller that knows the number of rows. */
+    public <T> ListRows<T> read(long total, ListQuery query, Function<Sql, List<T>> reader) {
         int offset = query.offset(total);
         List<T> rows =
                 reader.apply(Sql.of("? ORDER BY ? LIMIT ? OFFSET ?", source, order(query), query.rowsMax(), offset));

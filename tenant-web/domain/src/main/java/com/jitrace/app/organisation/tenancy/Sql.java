@@ -112,6 +112,11 @@ public final class Sql {
         return typed.replaceAll("[^ -~]", "~");
     }
 
+    /** Its text and values, as the arguments of a cached query. */
+    public List<?> asKey() {
+        return List.of(text, values);
+    }
+
     /** This condition, and a further one if it is wanted. */
     public Sql andIf(boolean wanted, String condition, Object... more) {
         return wanted ? of("(?) AND (?)", this, of(condition, more)) : this;

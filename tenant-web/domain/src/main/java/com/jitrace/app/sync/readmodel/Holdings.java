@@ -3,6 +3,7 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Collection;
 import java.util.List;
+import org.hibernate.Session;
 
 /** SQL about the sums of goods and their shipments, for packages that join them with tables of their own. */
 public final class Holdings {
@@ -85,5 +86,10 @@ public final class Holdings {
     /** The rows {@code ref, product_id} of a brand's own batches. */
     public static Sql productsOfBatches() {
         return Sql.of("SELECT ref, product_id FROM rm_batch");
+    }
+
+    /** The last time up to this one at which goods became due; 0 if none did. */
+    public static long lastDue(Session session, long now) {
+        return Sql.of("SELECT MAX(due) FROM rm_holding WHERE due <= ?", now).number(session);
     }
 }

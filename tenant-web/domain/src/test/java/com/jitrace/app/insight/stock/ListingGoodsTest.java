@@ -11,6 +11,8 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -100,5 +104,37 @@ class ListingGoodsTest {
 
         assertThat(wine.asBrand(APPLICATION.the(ListingProducts.class)::unreleased))
                 .containsEntry(wine.ref(), new ListingProducts.Unreleased(80, 99, 5));
+    }
+
+    @Test
+    void pagesInTheOrderOfNamesHaveEachRowOnceAlsoBeyondTheFirstHolders() {
+        TestChannel own = TestChannel.unshared("Many holders");
+        APPLICATION.the(Databases.class).of(own.brand().id(), session -> {
+            for (int number = 10; number < 25; number++) {
+                Sql.of(
+                                "INSERT INTO partner (party_id, name, created_at) VALUES (?, ?, 0)",
+                                "p" + number,
+                                "Shop " + number)
+                        .execute(session);
+                Sql.of(
+                                "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since) VALUES (?, ?, '', '', 'released', ?, 1, 0)",
+                                own.ref(),
+                                "p" + number,
+                                own.product())
+                        .execute(session);
+            }
+            return true;
+        });
+        Function<ListQuery, List<GoodsRow>> read = query -> own.asBrand(() ->
+                listing.list(GoodsFilter.of(GoodsFilter.Stage.CURRENT), query).rows());
+
+        for (boolean descending : List.of(false, true)) {
+            List<GoodsRow> whole = read.apply(ListQuery.FIRST_PAGE.sortedBy("holder", descending));
+            assertThat(whole).hasSize(17);
+            assertThat(IntStream.rangeClosed(1, 5)
+                            .boxed()
+                            .flatMap(page -> read.apply(new ListQuery("", "holder", descending, page, 4)).stream()))
+                    .containsExactlyElementsOf(whole);
+        }
     }
 }
