@@ -74,7 +74,11 @@ public final class AdmittedBrand {
 
     /** The brand's GTIN-13 with this item reference, from 0 to 99,999. */
     public String gtin(int number) {
-        String digits = prefix + "%05d".formatted(number);
+        return withCheckDigit(prefix + "%05d".formatted(number));
+    }
+
+    /** @param digits twelve */
+    static String withCheckDigit(String digits) {
         int sum = 0;
         for (int i = 0; i < digits.length(); i++) {
             sum += (digits.charAt(i) - '0') * (i % 2 == 0 ? 1 : 3);

@@ -90,7 +90,7 @@ final class DemoTemplate {
     }
 
     /** The database's program is the same file in each folder; all else is copied. */
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> parts = Files.list(from)) {
             for (Path part : parts.toList()) {
                 boolean program = String.valueOf(part.getFileName()).startsWith("mariadb-");

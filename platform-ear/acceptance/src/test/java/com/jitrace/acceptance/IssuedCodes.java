@@ -2,29 +2,19 @@ package com.jitrace.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.acceptance.load.Question;
 import com.jitrace.launcher.process.Deadline;
 import jakarta.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Creates batches of codes through the REST API, of which a quarter is sold and a quarter released; and draws random questions about their codes. */
+/** Orders codes for the demo's brand and brings them to its distributor, through the REST API. */
 final class IssuedCodes {
     /** Most items that one entry can name. */
     private static final int ENTRY_ITEMS_MAX = 100_000;
@@ -33,25 +23,23 @@ final class IssuedCodes {
     private static final long A_DAY_MILLIS = 86_400_000;
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final String BRAND = "Domaine du Moulin";
-    private static final String HERE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}";
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    static final String HERE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}";
+    private static final int BATCH_CODES_MAX = 500_000;
 
     private final String url;
     private final Client brand;
     private final Client distributor;
-    private final String product;
+    private final JsonObject product;
 
     IssuedCodes(String url) {
         this.url = url;
         this.brand = Client.of(url, "brand-admin");
         this.distributor = Client.of(url, "distributor");
-        this.product =
-                brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
+        this.product = brand.get("/api/v1/products").asJsonArray().getJsonObject(0);
     }
 
     String gtin() {
-        return brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("gtin");
+        return product.getString("gtin");
     }
 
     /** Grants the codes for the orders. */
@@ -69,81 +57,65 @@ final class IssuedCodes {
         operator.awaitFinal(Client.of(url, "operator-2").post("/api/v1/proposals/" + proposal + "/approvals", "{}"));
     }
 
-    /** Orders a batch, moves its first half, and returns questions about {@code sampled} random codes. */
-    List<Question> batch(int codes, int sampled, long seed) throws IOException {
-        String ref = ordered(codes);
-        release(ref, codes / 2);
-        deliver(ref, codes / 4);
-        ranges(ref, codes / 4).forEach(range -> distributor.postFinal("/api/v1/sales", range + HERE));
-        Path list = brand.export(ref, "{\"format\":\"csv\"}");
-        List<Question> questions = new ArrayList<>();
-        int[] drawn = new Random(seed)
-                .ints(0, codes)
-                .distinct()
-                .limit(sampled)
-                .sorted()
-                .toArray();
-        try (BufferedReader lines = Files.newBufferedReader(list)) {
-            lines.readLine();
-            for (int item = 0; item < codes; item++) {
-                String line = lines.readLine();
-                if (Arrays.binarySearch(drawn, item) >= 0) {
-                    questions.addAll(questions(line, item, codes));
-                }
+    /** Brings so many items of one product to the distributor; returns their codes. */
+    List<String> inStock(int items) throws IOException {
+        licence(items);
+        List<String> codes = new ArrayList<>();
+        while (codes.size() < items) {
+            int count = Math.min(BATCH_CODES_MAX, items - codes.size());
+            List<String> batch = order(List.of(product.getString("id")), count);
+            deliver(batch, count);
+            Path list = brand.export(batch.getFirst(), "{\"format\":\"csv\"}");
+            try (Stream<String> lines = Files.lines(list)) {
+                lines.skip(1).forEach(line -> codes.add(line.split(",", -1)[2]));
             }
-            assertThat(lines.readLine()).isNull();
-        }
-        Files.delete(list);
-        shown(questions);
-        return questions;
-    }
-
-    /** Orders a batch and brings all of it to the distributor; returns the codes. */
-    List<String> inStock(int codes) throws IOException {
-        String ref = ordered(codes);
-        release(ref, codes);
-        deliver(ref, codes);
-        Path list = brand.export(ref, "{\"format\":\"csv\"}");
-        try (Stream<String> lines = Files.lines(list)) {
-            return lines.skip(1).map(line -> line.split(",", -1)[2]).toList();
-        } finally {
             Files.delete(list);
         }
+        return codes;
     }
 
-    /** The projection of the licence takes a moment after the submission is final, so the first order may be refused. */
-    private String ordered(int codes) {
-        JsonObject order =
-                acceptedSoon(brand, "/api/v1/batches", "{\"product\":\"" + product + "\",\"count\":" + codes + "}");
-        assertThat(brand.job(order.getString("job")).getString("state")).isEqualTo("DONE");
-        JsonObject batch = (JsonObject) brand.get("/api/v1/batches/" + order.getString("batch"));
-        assertThat(brand.outcome(String.valueOf(batch.get("submission"))).getString("state"))
-                .isEqualTo("FINAL");
-        return order.getString("batch");
+    /** Returns a final batch of each product. */
+    List<String> order(List<String> products, int codes) {
+        List<JsonObject> orders = products.stream()
+                .map(id ->
+                        acceptedSoon(brand, "/api/v1/batches", "{\"product\":\"" + id + "\",\"count\":" + codes + "}"))
+                .toList();
+        for (JsonObject order : orders) {
+            assertThat(brand.job(order.getString("job")).getString("state")).isEqualTo("DONE");
+            JsonObject batch = (JsonObject) brand.get("/api/v1/batches/" + order.getString("batch"));
+            assertThat(brand.outcome(String.valueOf(batch.get("submission"))).getString("state"))
+                    .isEqualTo("FINAL");
+        }
+        return orders.stream().map(order -> order.getString("batch")).toList();
     }
 
-    private void release(String ref, int items) {
-        ranges(ref, items).forEach(range -> brand.postFinal("/api/v1/releases", range + ",\"region\":\"FR-GES\"}"));
-    }
-
-    private void deliver(String ref, int items) {
+    /** Releases, ships and receives the first items of each batch. */
+    void deliver(List<String> batches, int items) {
         String partner =
                 brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
-        for (String range : ranges(ref, items)) {
-            brand.postFinal("/api/v1/shipments", range + ",\"to\":\"" + partner + "\"}");
-            // the distributor's read model may follow a moment after the brand's
-            distributor.awaitFinal(acceptedSoon(distributor, "/api/v1/receipts", range + HERE));
-        }
+        recordAll(brand, "releases", ranges(batches, items), ",\"region\":\"FR-GES\"}");
+        recordAll(brand, "shipments", ranges(batches, items), ",\"to\":\"" + partner + "\"}");
+        recordAll(distributor, "receipts", ranges(batches, items), HERE);
     }
 
-    /** The beginnings of bodies that name the first items of a batch. */
-    private static List<String> ranges(String ref, int items) {
-        return IntStream.iterate(0, first -> first < items, first -> first + ENTRY_ITEMS_MAX)
-                .mapToObj(first -> "{\"batch\":\"" + ref + "\",\"first\":" + first + ",\"last\":"
-                        + (Math.min(items, first + ENTRY_ITEMS_MAX) - 1))
+    /** Sends a body with each beginning, and waits until the last is final. */
+    static void recordAll(Client client, String resource, List<String> beginnings, String end) {
+        client.awaitFinal(beginnings.stream()
+                .map(beginning -> acceptedSoon(client, "/api/v1/" + resource, beginning + end))
+                .toList()
+                .getLast());
+    }
+
+    /** The beginnings of bodies that name the first items of each batch. */
+    static List<String> ranges(List<String> batches, int items) {
+        return batches.stream()
+                .flatMap(ref -> IntStream.iterate(0, first -> first < items, first -> first + ENTRY_ITEMS_MAX)
+                        .mapToObj(first -> "{\"batch\":\"" + ref + "\",\"first\":" + first + ",\"last\":"
+                                + (Math.min(items, first + ENTRY_ITEMS_MAX) - 1)))
                 .toList();
     }
 
+    /** In a released version, a read model may follow a moment after another organisation's entry is final. */
     private static JsonObject acceptedSoon(Client client, String path, String body) {
         List<HttpResponse<String>> answers = new ArrayList<>();
         Deadline.await(SHOWN_WITHIN, () -> {
@@ -152,53 +124,5 @@ final class IssuedCodes {
         });
         assertThat(answers.getLast().statusCode()).as(answers.getLast().body()).isEqualTo(202);
         return (JsonObject) Client.read(answers.getLast().body());
-    }
-
-    private static List<Question> questions(String line, int item, int codes) {
-        String[] row = line.split(",", -1);
-        assertThat(row[0]).isEqualTo(String.valueOf(item));
-        String state = item < codes / 4 ? "SOLD" : item < codes / 2 ? "OPEN" : "NOT_RELEASED";
-        return List.of(
-                new Question(
-                        Question.Kind.VERDICT,
-                        "/api/v1/items/" + row[1] + "/" + row[2],
-                        "\"state\":\"" + state + "\"",
-                        "\"code\":\"" + row[2] + "\""),
-                new Question(
-                        Question.Kind.PAGE, "/01/" + row[1] + "/21/" + row[2], "data-state=\"" + state + "\"", row[2]));
-    }
-
-    /** Waits for the projection: repeats one question of each kind until it has the expected answer. */
-    private void shown(List<Question> questions) {
-        for (String state : List.of("SOLD", "OPEN", "NOT_RELEASED")) {
-            List<Question> ofState = questions.stream()
-                    .filter(q -> q.expected().contains('"' + state + '"'))
-                    .toList();
-            assertThat(ofState).as("codes that are " + state).isNotEmpty();
-            List<Question> verdictAndPage = new ArrayList<>(ofState.subList(0, 2));
-            Collections.reverse(verdictAndPage);
-            verdictAndPage.forEach(question -> assertThat(Deadline.await(SHOWN_WITHIN, () -> says(question)))
-                    .as(String.format(Locale.ROOT, "%s says %s", question.path(), question.expected()))
-                    .isTrue());
-        }
-    }
-
-    private boolean says(Question question) {
-        try {
-            HttpResponse<String> answer = HTTP.send(
-                    HttpRequest.newBuilder(URI.create(url + question.path()))
-                            .header("Accept", question.kind() == Question.Kind.PAGE ? "text/html" : "application/json")
-                            .timeout(Duration.ofSeconds(30))
-                            .build(),
-                    BodyHandlers.ofString());
-            return answer.statusCode() == 200
-                    && answer.body().contains(question.expected())
-                    && answer.body().contains(question.also());
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

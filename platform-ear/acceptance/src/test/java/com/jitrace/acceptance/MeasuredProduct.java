@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The demo with the full compiler, like a server that runs for long. {@code -Djitrace.load.root} names the checkout of another version. */
+/** The demo with the full compiler, like a server that runs for long. */
 final class MeasuredProduct implements OperatedSite, AutoCloseable {
-    static final Path ROOT =
-            Path.of(System.getProperty("jitrace.load.root", Running.root().toString()));
+    /** The built checkout of a release that is measured beside this version. */
+    static final Optional<Path> RELEASE =
+            Optional.ofNullable(System.getProperty("jitrace.load.release")).map(Path::of);
 
     /** Of one core; an idle product and the end of the compiler's work stay below it. */
     private static final double QUIET_SHARE = 0.1;
@@ -29,16 +31,22 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
     private static final int QUIET_TRIES_MAX = 60;
 
     private final Path home;
+    private final Path root;
     private final LauncherProcess launcher;
     private final Duration startedIn;
     private final Map<String, Long> processes;
 
     MeasuredProduct(Path home) throws IOException {
+        this(home, Running.root());
+    }
+
+    MeasuredProduct(Path home, Path root) throws IOException {
+        this.root = root;
         long begun = System.nanoTime();
         this.home = home;
         this.launcher = LauncherProcess.start(
                         home,
-                        Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", "", "JITRACE_ROOT", ROOT.toString()))
+                        Map.of("JITRACE_DEMO", "true", "JITRACE_JVM_OPTIONS", "", "JITRACE_ROOT", root.toString()))
                 .ready();
         this.startedIn = Duration.ofNanos(System.nanoTime() - begun);
         this.processes = LauncherProcess.processes(home);
@@ -123,7 +131,7 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
 
     private Settings settings() {
         Map<String, String> settings =
-                Map.of("JITRACE_ROOT", ROOT.toString(), "JITRACE_HOME", home.toString(), "JITRACE_DEMO", "true");
+                Map.of("JITRACE_ROOT", root.toString(), "JITRACE_HOME", home.toString(), "JITRACE_DEMO", "true");
         return Settings.from(name -> settings.getOrDefault(name, ""));
     }
 

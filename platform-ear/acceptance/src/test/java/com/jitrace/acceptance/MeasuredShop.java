@@ -3,46 +3,71 @@ package com.jitrace.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.load.Tills;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The demo's distributor with a large stock, which it sells in an order drawn by chance. */
 final class MeasuredShop {
-    private static final int BATCH_CODES_MAX = 500_000;
+    private static final int FILLING_ITEMS = 1_000;
+    private static final int FILLING_REQUESTS_AT_ONCE = 20;
     private static final long SEED = 38;
     private static final Duration FINAL_WITHIN = Duration.ofMinutes(15);
     private static final Duration ASKED_EACH = Duration.ofMillis(20);
 
-    private final Iterator<String> codes;
-    private final String gtin;
+    private final List<String> stock;
+    private final Iterator<Integer> unsold;
 
-    MeasuredShop(MeasuredProduct product, int items) throws IOException {
-        IssuedCodes issued = new IssuedCodes(product.url());
-        issued.licence(items);
-        List<String> all = new ArrayList<>();
-        while (all.size() < items) {
-            all.addAll(issued.inStock(Math.min(BATCH_CODES_MAX, items - all.size())));
+    /** @param stock in the order of batches and numbers */
+    MeasuredShop(List<String> stock) {
+        List<Integer> order =
+                new ArrayList<>(IntStream.range(0, stock.size()).boxed().toList());
+        Collections.shuffle(order, new Random(SEED));
+        this.stock = stock;
+        this.unsold = order.iterator();
+    }
+
+    /** Sells the next items in large requests without neighbours, which is faster and leaves as many rows for them as single sales do. */
+    void fill(MeasuredProduct product, int items) throws InterruptedException {
+        int requests = Math.ceilDiv(items, FILLING_ITEMS);
+        Tills tills = tills(
+                product,
+                Stream.generate(unsold::next)
+                        .limit((long) requests * FILLING_ITEMS)
+                        .sorted(Comparator.comparingInt((Integer number) -> number % 2)
+                                .thenComparing(number -> number)));
+        Client distributor = Client.of(product.url(), "distributor");
+        for (int left = requests - 1; left >= 0; left--) {
+            Tills.Sale sale = tills.sellOnce(FILLING_ITEMS);
+            if (left % FILLING_REQUESTS_AT_ONCE == 0) {
+                awaitShown(distributor, sale);
+            }
         }
-        Collections.shuffle(all, new Random(SEED));
-        this.codes = all.iterator();
-        this.gtin = issued.gtin();
     }
 
     Tills tills(MeasuredProduct product) {
+        return tills(product, Stream.generate(unsold::next));
+    }
 
-        return new Tills(URI.create(product.url()).getPort(), product.apiKey("distributor"), codes);
+    private Tills tills(MeasuredProduct product, Stream<Integer> numbers) {
+
+        return new Tills(
+                URI.create(product.url()).getPort(),
+                product.apiKey("distributor"),
+                numbers.map(stock::get).iterator());
     }
 
     /** Waits until the sale is final and the item's verdict has it. */
     void awaitShown(Client distributor, Tills.Sale sale) throws InterruptedException {
         awaitText(distributor, "/api/v1/submissions/" + sale.submission(), "\"state\":\"FINAL\"");
-        awaitText(distributor, "/api/v1/items/" + gtin + "/" + sale.code(), "\"state\":\"SOLD\"");
+        awaitText(distributor, "/api/v1/items/00000000000000/" + sale.code(), "\"state\":\"SOLD\"");
     }
 
     private static void awaitText(Client client, String path, String expected) throws InterruptedException {

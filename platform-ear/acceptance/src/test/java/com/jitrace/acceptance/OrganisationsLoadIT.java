@@ -52,7 +52,7 @@ class OrganisationsLoadIT {
     }
 
     private static void grow(MeasuredProduct product) throws IOException, InterruptedException {
-        MeasuredShop shop = new MeasuredShop(product, STOCK);
+        MeasuredShop shop = new MeasuredShop(new IssuedCodes(product.url()).inStock(STOCK));
         addPartnersUpTo(product, FEW);
         shop.awaitShown(
                 Client.of(product.url(), "distributor"),
@@ -122,7 +122,7 @@ class OrganisationsLoadIT {
         long end = System.nanoTime() + time.toNanos();
         while (System.nanoTime() < end) {
             long begun = System.nanoTime();
-            shop.awaitShown(distributor, tills.sellOne());
+            shop.awaitShown(distributor, tills.sellOnce(1));
             nanos.add(System.nanoTime() - begun);
         }
         product.awaitQuiet();

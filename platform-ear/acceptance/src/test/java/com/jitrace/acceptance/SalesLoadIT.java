@@ -6,10 +6,14 @@ import com.jitrace.acceptance.load.Tills;
 import com.jitrace.rules.Ratio;
 import com.jitrace.rules.ReferenceWork;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Measures scattered sales by REST until they are final and in the verdict: singly, in requests of 100, and both again with a million sales stored
@@ -17,48 +21,67 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("benchmark")
 class SalesLoadIT {
-    private static final int STORED = Integer.getInteger("jitrace.load.stored", 1_000_000);
+
     private static final Duration ROUND = Duration.ofSeconds(Integer.getInteger("jitrace.load.closed", 15));
     private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("jitrace.load.warm", 150));
 
     /** Large requests are accepted several times as fast as they become final. */
     private static final Duration BURST = ROUND.dividedBy(3);
 
-    private static final int SPARE_ITEMS = 500_000;
     private static final int LARGE = 100;
     private static final int TILLS = 16;
 
     /** So few that the JVM's compiler gets its share of the processor. */
     static final int WARM_UP_TILLS = 4;
 
+    /** Final sales a second. */
+    private record Rates(double single, double large) {}
+
     private int sold;
 
     @Test
     void salesAsFastAsSixteenTillsAreAnswered() throws IOException, InterruptedException {
-        try (MeasuredProduct product = new MeasuredProduct(Running.newHome("sales"))) {
-            MeasuredShop shop = new MeasuredShop(product, STORED + SPARE_ITEMS);
-            List<Tills.Sale> first = shop.tills(product).sell(WARM_UP_TILLS, 1, WARM_UP);
-            sold += first.size();
-            round("warm-up", product, shop, 1, ROUND);
-            double single = round("single", product, shop, 1, ROUND);
-            ReferenceWork.atMost("1,000 single sales", 1e6 / single, 70);
-            round("warm-up", product, shop, LARGE, BURST);
-            double large = round("requests of 100", product, shop, LARGE, BURST);
-            Ratio.atLeast("sales in requests of 100 to single ones, a second", large, single, 3);
-            if (STORED > 0) {
-                while (sold < STORED) {
-                    round("filling", product, shop, LARGE, ROUND);
-                }
-                Ratio.atLeast(
-                        "requests of 100 with many and few stored",
-                        round("requests of 100", product, shop, LARGE, BURST),
-                        large,
-                        0.55);
-                round("warm-up", product, shop, 1, ROUND);
-                Ratio.atLeast(
-                        "single sales with many and few stored", round("single", product, shop, 1, ROUND), single, 0.8);
+        List<Rates> ours = measure(Running.root(), MeasuredData.STORED_SALES);
+        Rates few = ours.getFirst();
+        Rates many = ours.getLast();
+        List<Executable> limits = new ArrayList<>(List.of(
+                () -> ReferenceWork.atMost("1,000 single sales", 1e6 / few.single(), 70),
+                () -> Ratio.atLeast("sales in requests of 100 to single ones, a second", few.large(), few.single(), 3),
+                () -> Ratio.atLeast("requests of 100 with many and few stored", many.large(), few.large(), 0.55),
+                () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8)));
+        if (MeasuredProduct.RELEASE.isPresent()) {
+            // without stored sales, which is in its favour
+            Rates release = measure(MeasuredProduct.RELEASE.get(), 0).getFirst();
+            for (Rates rates : ours) {
+                limits.add(() -> Ratio.atLeast("single sales to the release's", rates.single(), release.single(), 2));
+                limits.add(() -> Ratio.atLeast("requests of 100 to the release's", rates.large(), release.large(), 3));
             }
         }
+        Assertions.assertAll(limits);
+    }
+
+    /** The rates with few sales stored, and then with so many. */
+    private List<Rates> measure(Path version, int stored) throws IOException, InterruptedException {
+        MeasuredProduct.say("sales of %s", version);
+        MeasuredData data = MeasuredData.of(version);
+        try (MeasuredProduct product = new MeasuredProduct(data.newHome(), version)) {
+            MeasuredShop shop = new MeasuredShop(data.stock());
+            sold = shop.tills(product).sell(WARM_UP_TILLS, 1, WARM_UP).size();
+            round("warm-up", product, shop, LARGE, BURST);
+            Rates few = rates(product, shop);
+            if (stored <= sold) {
+                return List.of(few);
+            }
+            shop.fill(product, stored - sold);
+            sold = stored;
+            return List.of(few, rates(product, shop));
+        }
+    }
+
+    private Rates rates(MeasuredProduct product, MeasuredShop shop) throws InterruptedException {
+        round("warm-up", product, shop, 1, ROUND);
+        return new Rates(
+                round("single", product, shop, 1, ROUND), round("requests of 100", product, shop, LARGE, BURST));
     }
 
     /** Returns the final sales a second. */

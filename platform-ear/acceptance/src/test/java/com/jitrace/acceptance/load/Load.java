@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Puts load on a running server and prints the measured values, one {@code name=value} a line. Arguments: port, file of questions, requests a
- * second, seconds, seconds of each closed loop, process ids of the server and of the database, seconds of warm-up for each kind.
+ * Puts load on a running server and prints the measured values, one {@code name=value} a line. Arguments: port, file of questions, seconds
+ * of each open loop, seconds of each closed loop, process ids of the server and of the database, seconds of warm-up for each kind.
  */
 public final class Load {
     /** Rounds of closed loops; the median is printed. */
@@ -47,11 +47,12 @@ public final class Load {
         List<Question> questions = Files.readAllLines(Path.of(arguments[1])).stream()
                 .map(Question::read)
                 .toList();
-        Load load = new Load(Integer.parseInt(arguments[0]), questions, arguments[5], arguments[6]);
-        int closedSeconds = Integer.parseInt(arguments[4]);
-        load.warmUp(Integer.parseInt(arguments[7]));
-        load.most(closedSeconds);
-        load.evenly(Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
+        Load load = new Load(Integer.parseInt(arguments[0]), questions, arguments[4], arguments[5]);
+        load.warmUp(Integer.parseInt(arguments[6]));
+        load.most(Integer.parseInt(arguments[3])).stream()
+                .filter(round -> round.kind() != Question.Kind.EMPTY)
+                .forEach(round ->
+                        load.evenly(round.kind(), (int) (round.perSecond() / 2), Integer.parseInt(arguments[2])));
     }
 
     private List<Question> of(Question.Kind kind) {
@@ -74,21 +75,16 @@ public final class Load {
         }
     }
 
-    /** Verdicts at an even rate. */
-    private void evenly(int perSecond, int seconds) {
-        double[] before = processors();
-        Crowd.Outcome outcome = new Crowd(port, CONNECTIONS_MAX, of(Question.Kind.VERDICT)).atRate(perSecond, seconds);
-        double[] spent = minus(processors(), before);
-        long[] every = outcome.nanos();
-        latencies("even", Arrays.stream(every).sorted().toArray());
-        say("even.answers", "%d", every.length);
-        say("even.seconds", "%.1f", outcome.wallNanos() / 1e9);
-        cpu("even", spent, every.length);
-        faults("even", outcome);
+    private void evenly(Question.Kind kind, int perSecond, int seconds) {
+        Crowd.Outcome outcome = new Crowd(port, CONNECTIONS_MAX, of(kind)).atRate(perSecond, seconds);
+        latencies(
+                "even." + kind.label(), Arrays.stream(outcome.nanos()).sorted().toArray());
+        faults("even." + kind.label(), outcome);
     }
 
-    /** Runs closed loops of each kind in turn, so that a disturbance of the machine affects all kinds. */
-    private void most(int seconds) {
+    /** Runs closed loops of each kind in turn, so that a disturbance of the machine affects all kinds; returns their medians. */
+    private List<Round> most(int seconds) {
+        List<Round> medians = new ArrayList<>();
         List<Round> rounds = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (Question.Kind kind : Question.Kind.values()) {
@@ -110,7 +106,9 @@ public final class Load {
                     "%s",
                     ofKind.stream().map(round -> Math.round(round.perSecond())).toList());
             cpu("most." + kind.label(), median.cpuSeconds(), median.answers());
+            medians.add(median);
         }
+        return medians;
     }
 
     private record Round(Question.Kind kind, double perSecond, int answers, double[] cpuSeconds) {}
@@ -143,7 +141,6 @@ public final class Load {
 
     private static void faults(String name, Crowd.Outcome outcome) {
         outcome.faults().stream().limit(FAULTS_SHOWN).forEach(fault -> say("fault", "%s: %s", name, fault));
-        say(name + ".faults", "%d", outcome.faults().size());
     }
 
     private static void say(String name, String format, Object... values) {

@@ -46,9 +46,9 @@ public final class Tills {
         }
     }
 
-    public Sale sellOne() {
+    public Sale sellOnce(int items) {
         try (Wire wire = new Wire(port)) {
-            return send(wire, next(1));
+            return send(wire, next(items));
         }
     }
 
