@@ -73,7 +73,9 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
     public Sql place(Session session) {
 
         List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN '' THEN ''")));
-        destinations(session).forEach((party, area) -> destinations.add(Sql.of("WHEN ? THEN ?", party, area)));
+        destinations(session).entrySet().stream()
+                .filter(partner -> !partner.getValue().isEmpty())
+                .forEach(partner -> destinations.add(Sql.of("WHEN ? THEN ?", partner.getKey(), partner.getValue())));
         return Sql.of(
                 "IF(?, CONVERT(CASE " + table + ".addressee ? ELSE '' END USING ascii), " + table + ".place)",
                 isDelivered(),
