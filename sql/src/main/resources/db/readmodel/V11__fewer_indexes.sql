@@ -1,4 +1,5 @@
 -- Each index costs a scattered sale up to two entries for its seller, and two for its brand.
+-- unused since 64
 ALTER TABLE rm_run
   DROP KEY rm_run_custodian,
   DROP KEY rm_run_addressee,

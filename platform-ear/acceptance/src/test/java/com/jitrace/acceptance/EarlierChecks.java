@@ -8,7 +8,7 @@ import java.sql.SQLException;
 public final class EarlierChecks {
     private EarlierChecks() {}
 
-    /** Six consumers checked this item yesterday, without naming a place. It must have no checks yet. */
+    /** Six consumers checked this item yesterday, without naming a place. No verdict on its batch may have been asked yet. */
     public static void sixYesterday(FreshBrand site, String batch, int index) {
         try (Connection connection = site.connect(site.brand().team().database());
                 PreparedStatement insert = connection.prepareStatement("""

@@ -32,7 +32,8 @@ class BatchFactsReader {
             Stream.of(List.of("delivery_report", "site"), GoodsMarks.TABLES, SupplyLinks.TABLES, Alerts.TABLES)
                     .flatMap(List::stream)
                     .toArray(String[]::new));
-    private static final QueryCache.Query<LotFacts> LOT = new QueryCache.Query<>("production_lot", "rm_lot");
+    private static final QueryCache.Query<LotFacts> LOT =
+            new QueryCache.Query<>("production_lot", "rm_lot", "opening" + QueryCache.OLD_ROWS);
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =
             new QueryCache.Query<>(sheet -> sheet.map(ProductData::memoryBytes).orElse(0), "product");
 

@@ -146,8 +146,8 @@ public class RecalledGoods {
     private static List<BatchItems> hulls(Session session, String party) {
         return session
                 .createQuery(
-                        "select r.id.ref, min(r.id.firstIndex), max(r.lastIndex) from ItemRun r where r.custodian ="
-                                + " :party or r.addressee = :party group by r.id.ref order by r.id.ref",
+                        "select r.id.ref, min(r.id.firstIndex), max(r.lastIndex) from ItemRun r where r.addressee = '' and r.custodian ="
+                                + " :party or r.addressee > '' and (r.custodian = :party or r.addressee = :party) group by r.id.ref order by r.id.ref",
                         Object[].class)
                 .setParameter("party", party)
                 .list()

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -55,8 +56,13 @@ public class ListingGoods {
         OrganisationId self = user.required().organisation();
         Sql movable = movable();
         Sql condition = condition(filter);
-        long total = total(filter, "COUNT(*)", condition);
         GoodsOrder order = new GoodsOrder(query, databases, self, names);
+        if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
+            // an export's count and rows are those of one moment
+            SqlList all = order.of(condition);
+            return databases.of(self, session -> all.read(session, query, rest -> rows(session, movable, rest)));
+        }
+        long total = total(filter, "COUNT(*)", condition);
         Function<Sql, ListRows<GoodsRow>> among = some -> order.of(some)
                 .read(total, query, rest -> databases.read(self, session -> rows(session, movable, rest)));
         return order.beginning()

@@ -35,7 +35,7 @@ public class QueryCache {
     /** Stands for all tables of a database. */
     static final String ANY_TABLE = "*";
 
-    /** After a table's name: the query's rows exist, so that no insert changes its result. */
+    /** After a table's name: the query's rows exist, and no insert changes them, not even by a duplicate key. */
     public static final String OLD_ROWS = ":old";
 
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;

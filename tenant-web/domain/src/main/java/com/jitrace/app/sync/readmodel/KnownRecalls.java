@@ -12,7 +12,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class KnownRecalls {
     private static final QueryCache.Query<Set<String>> TARGETS = new QueryCache.Query<>("rm_recall");
-    private static final QueryCache.Query<Boolean> IN_FORCE = new QueryCache.Query<>("rm_recall");
+    private static final QueryCache.Query<Boolean> IN_FORCE = new QueryCache.Query<>("rm_recall", "rm_lot");
     private static final String SOME_UNIT = "unit";
 
     private final ReadModel model;

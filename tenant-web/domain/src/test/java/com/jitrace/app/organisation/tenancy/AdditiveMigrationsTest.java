@@ -24,7 +24,7 @@ class AdditiveMigrationsTest {
 
     /** The numbers are those of the last migrations that no older node runs beside. */
     @ParameterizedTest
-    @CsvSource({"control, 63", "organisation, 126", "readmodel, 11"})
+    @CsvSource({"control, 63", "organisation, 126", "readmodel, 10"})
     void aMigrationRemovesOnlyWhatNoAdmittedProgramUses(String set, int exemptUpTo) throws IOException {
         int oldestProgram = highest(
                         "oldest_program (?:=|INT NOT NULL DEFAULT) (\\d+)", String.join("", after("control", 0)))
