@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;

@@ -150,7 +150,9 @@ class StepListsTest {
     @Test
     void manyCasesAreReleasedPackedAndSoldByAsManyStatementsAsTwo() {
         TestChannel wine = TestChannel.of("Many");
-        statementsFor(wine, 60, 62);
+        // the first list creates the lot, and the second fills the caches that this has outdated
+        statementsFor(wine, 60, 61);
+        statementsFor(wine, 61, 62);
 
         assertThat(statementsFor(wine, 64, 100)).isEqualTo(statementsFor(wine, 62, 64));
     }
