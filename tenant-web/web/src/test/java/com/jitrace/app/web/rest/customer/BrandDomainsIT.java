@@ -151,13 +151,13 @@ class BrandDomainsIT {
     }
 
     @Test
-    void aPageCostsTheThreeStatementsOfItsVerdictAndAnUnknownHostNone() {
+    void aPageCostsTheTwoStatementsOfItsVerdictAndAnUnknownHostNone() {
         validate(BRAND, NAME).expect(200);
         HostReply.get(NAME, path(OWN));
         long ofTheCounter = APPLICATION.count(() -> {}).statements();
 
         assertThat(APPLICATION.count(() -> HostReply.get(NAME, path(OWN))).statements() - ofTheCounter)
-                .isEqualTo(3);
+                .isEqualTo(2);
         assertThat(APPLICATION
                         .count(() -> HostReply.get("unknown.example", path(OWN)))
                         .statements())
