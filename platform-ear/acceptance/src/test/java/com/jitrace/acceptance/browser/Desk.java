@@ -49,7 +49,9 @@ final class Desk implements AutoCloseable {
               for (let runsLeft = 5; ; runsLeft--) {
                 const parts = [...document.querySelectorAll('[data-live]')];
                 const {violations} = await axe.run({runOnly, resultTypes: ['violations'], iframes: false});
-                if (!violations.length || !runsLeft || parts.every(part => part.isConnected))
+                // a link that is half scrolled under the sticky header counts as too small
+                if (runsLeft && scrollY && violations.some(rule => rule.id === 'target-size')) scrollTo(0, 0);
+                else if (!violations.length || !runsLeft || parts.every(part => part.isConnected))
                   return violations.map(rule => rule.id + ' ' + rule.nodes[0].html);
               }
             }""";
