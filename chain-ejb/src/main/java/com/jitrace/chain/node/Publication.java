@@ -29,6 +29,10 @@ final class Publication implements AutoCloseable {
     private static final long PUBLISH_MILLIS_MIN = 1_000;
     private static final int RECENT_BLOCKS_MAX = 4;
     private static final int PROOFS_MAX = 8_000;
+
+    /** About 10 MB. */
+    private static final int ITEM_NODES_MAX = 40_000;
+
     private static final int LEAF_BYTES_MAX = 4 << 20;
     private static final String ITEM = "item/";
 
@@ -39,7 +43,8 @@ final class Publication implements AutoCloseable {
             StateStore.Snapshot snapshot,
             LruCache<Long, List<Hash>> paths,
             LruCache<String, StateProof> states,
-            LruCache<StateTree.Place, Optional<StateTree.Node>> nodes) {
+            LruCache<StateTree.Place, Optional<StateTree.Node>> nodes,
+            LruCache<ItemTree.Place, ItemTree.Node> itemNodes) {
         long size() {
             return tip.log().size();
         }
@@ -96,7 +101,8 @@ final class Publication implements AutoCloseable {
                         store.snapshot(),
                         new LruCache<>(PROOFS_MAX),
                         new LruCache<>(PROOFS_MAX),
-                        new LruCache<>(PROOFS_MAX)));
+                        new LruCache<>(PROOFS_MAX),
+                        new LruCache<>(ITEM_NODES_MAX)));
                 publishedAt = now;
                 old.ifPresent(o -> o.snapshot().close());
             } catch (IOException e) {
@@ -189,7 +195,7 @@ final class Publication implements AutoCloseable {
                         proof.value(),
                         proof.path(),
                         proof.terminal(),
-                        proof.value().flatMap(batch -> item(at.snapshot().state(), item[0], item[1], batch)),
+                        proof.value().flatMap(batch -> item(at, item[0], item[1], batch)),
                         at.last());
     }
 
@@ -209,13 +215,15 @@ final class Publication implements AutoCloseable {
                 at.last());
     }
 
-    private static Optional<StateProof.ItemPath> item(State state, String ref, String digits, CanonicalJson batch) {
+    private static Optional<StateProof.ItemPath> item(Published at, String ref, String digits, CanonicalJson batch) {
         int count = (int) batch.whole("count");
         if (!digits.matches("0|[1-9][0-9]{0,7}") || Integer.parseInt(digits) >= count) {
             return Optional.empty();
         }
         int index = Integer.parseInt(digits);
-        ItemTree.Path path = ItemTree.path(state, ref, count, index);
+        State state = at.snapshot().state();
+        ItemTree.Path path =
+                ItemTree.path(place -> at.itemNodes().get(place, () -> state.node(place)), ref, count, index);
         return Optional.of(new StateProof.ItemPath(
                 ref,
                 index,
