@@ -10,9 +10,9 @@ import org.hibernate.Session;
 
 /** Reads and writes the steps of items without Hibernate, which would cost more than the database does for each sale and verdict. */
 public record EventRows(Session session) {
-    private static final String COLUMNS =
-            "leaf_index, part, ref, first_index, last_index, act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
-                    + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time, doc";
+    private static final String DETAILS = "act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
+            + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time, doc";
+    private static final String COLUMNS = "leaf_index, part, ref, first_index, last_index, " + DETAILS;
 
     private static final int BITS_PER_LEVEL = 4;
 
@@ -31,10 +31,12 @@ public record EventRows(Session session) {
     }
 
     public void insert(List<ItemEvent> events) {
-        Sql.insert(
+        SimilarRows rows = new SimilarRows();
+        events.forEach(event ->
+                rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
+        rows.insert(
                 session,
-                "INSERT INTO rm_event (" + COLUMNS + ", span_level)",
-                events.stream().map(EventRows::values).toList(),
+                "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
                 "");
     }
 
@@ -151,14 +153,11 @@ public record EventRows(Session session) {
         return Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(event.last() - event.first()), BITS_PER_LEVEL);
     }
 
-    private static List<Object> values(ItemEvent event) {
+    private static List<Object> commonValues(ItemEvent event) {
         ItemState prior = event.prior();
         return List.of(
                 event.leafIndex(),
-                event.part(),
                 event.ref(),
-                event.first(),
-                event.last(),
                 event.act(),
                 event.author(),
                 event.toParty(),
@@ -180,8 +179,7 @@ public record EventRows(Session session) {
                 event.opening(),
                 event.height(),
                 event.blockTime(),
-                event.doc(),
-                level(event));
+                event.doc());
     }
 
     private static ItemEvent read(ResultSet row) throws SQLException {

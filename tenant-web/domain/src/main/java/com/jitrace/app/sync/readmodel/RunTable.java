@@ -68,12 +68,12 @@ public enum RunTable {
     private final RunStarts hints = new RunStarts();
 
     private final String table;
-    private final String columns;
+    private final String stateColumns;
     private final String replacing;
 
     RunTable(String table, List<String> state) {
         this.table = table;
-        this.columns = "first_index, last_index, " + String.join(", ", state);
+        this.stateColumns = String.join(", ", state);
         this.replacing = Stream.concat(Stream.of("last_index"), state.stream())
                 .map(column -> column + " = VALUES(" + column + ")")
                 .collect(Collectors.joining(", ", " ON DUPLICATE KEY UPDATE ", ""));
@@ -148,7 +148,7 @@ public enum RunTable {
                             some.get(i).last()))
                     .toList();
             runs.addAll(Sql.of(
-                            "SELECT " + columns + " FROM " + table
+                            "SELECT first_index, last_index, " + stateColumns + " FROM " + table
                                     + " FORCE INDEX (PRIMARY) WHERE ref = ? AND (?) ORDER BY first_index LIMIT ?",
                             ref,
                             Sql.joined(" OR ", ranges),
@@ -183,15 +183,14 @@ public enum RunTable {
 
     /** Stores runs, each in place of the one that begins with the same item. */
     void store(Session session, String ref, List<Run> runs) {
-        Sql.insert(
-                session,
-                "INSERT INTO " + table + " (ref, " + columns + ")",
-                runs.stream()
-                        .map(run -> Stream.<Object>concat(
-                                        Stream.of(ref, run.first(), run.last()), values(run.state()).stream())
-                                .toList())
-                        .toList(),
-                replacing);
+        SimilarRows rows = new SimilarRows();
+        for (Run run : runs) {
+            List<String> common = new ArrayList<>(values(run.state()));
+            common.add(ref);
+            rows.add(common, List.of(run.first(), run.last()));
+        }
+        rows.insert(
+                session, "INSERT INTO " + table + " (" + stateColumns + ", ref, first_index, last_index)", replacing);
     }
 
     void delete(Session session, String ref, List<Integer> firstIndices) {

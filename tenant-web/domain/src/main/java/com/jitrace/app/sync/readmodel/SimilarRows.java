@@ -1,0 +1,55 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Inserts rows of which many differ only in a few numbers, like those of a sale of scattered items. Their common values are sent once, and the numbers
+ * as one JSON array, because binding and parsing every value of every row costs nearly as much as storing it.
+ */
+final class SimilarRows {
+    /** Fewer rows are not worth a statement of their own. */
+    static final int SIMILAR_ROWS_MIN = 16;
+
+    static final int ROWS_PER_INSERT_MAX = 2_000;
+
+    private final Map<List<?>, List<List<Integer>>> numbersByCommon = new LinkedHashMap<>();
+
+    /** The row's columns are those of the common values, and then those of the numbers. */
+    void add(List<?> common, List<Integer> numbers) {
+        numbersByCommon.computeIfAbsent(common, first -> new ArrayList<>()).add(numbers);
+    }
+
+    /** Like {@link Sql#insert}, but in any order. */
+    void insert(Session session, String before, String after) {
+        List<List<?>> others = new ArrayList<>();
+        numbersByCommon.forEach((common, rows) -> {
+            if (rows.size() < SIMILAR_ROWS_MIN) {
+                rows.forEach(numbers -> others.add(
+                        Stream.concat(common.stream(), numbers.stream()).toList()));
+                return;
+            }
+            for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT_MAX) {
+                List<List<Integer>> some = rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX));
+                Sql.of(before + " SELECT ?, n.* FROM ? n" + after, common, table(some))
+                        .execute(session);
+            }
+        });
+        Sql.insert(session, before, others, after);
+    }
+
+    private static Sql table(List<List<Integer>> rows) {
+        String columns = IntStream.range(0, rows.getFirst().size())
+                .mapToObj(column -> "n" + column + " INT PATH '$[" + column + "]'")
+                .collect(Collectors.joining(", "));
+        // Java writes lists of whole numbers as JSON does
+        return Sql.of("JSON_TABLE(?, '$[*]' COLUMNS (" + columns + "))", rows.toString());
+    }
+}
