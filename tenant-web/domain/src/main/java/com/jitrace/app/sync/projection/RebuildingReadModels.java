@@ -102,8 +102,9 @@ class RebuildingReadModels implements Chore {
                 }
                 height = catchUp(organisation, spare, height);
             }
+            // at once, because dropping the former tables can take long
+            follower.replaced(organisation);
         });
-        follower.replaced(organisation);
         return databases.of(organisation, ReadModelDigest::of);
     }
 
