@@ -46,7 +46,6 @@ public final class MicroServer implements AutoCloseable {
     private static final String TEXT_FORMATTER = "com.sun.enterprise.server.logging.ODLLogFormatter";
     private static final String JSON_FORMATTER = "fish.payara.enterprise.server.logging.JSONLogFormatter";
     private static final int METASPACE_MEGABYTES_MAX = 400;
-    private static final int CORES_WITH_ONE_COMPILER_MAX = 3;
     private static final int ENDED_BY_SIGNAL_ABOVE = 128;
 
     private final DataFolder folder;
@@ -149,7 +148,6 @@ public final class MicroServer implements AutoCloseable {
             // With several threads the server's boot now and then ends in a deadlock of its service locator.
             options.add("-Dorg.glassfish.maxStartupThreads=1");
             options.add("-XX:+UseTransparentHugePages");
-            options.addAll(compilerOptions(Runtime.getRuntime().availableProcessors()));
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
                     // in a heap that is hardly larger than its live objects, the collector marks without a pause
@@ -185,16 +183,6 @@ public final class MicroServer implements AutoCloseable {
         } catch (IOException e) {
             throw new CannotStart("The server's files could not be written below " + tmp + ": " + e.getMessage(), e);
         }
-    }
-
-    /**
-     * With few cores the JVM has one thread for its optimising compiler, and requests run on slow code for minutes until that has caught up. Less
-     * inlining lets it compile more methods in the same time.
-     */
-    private static List<String> compilerOptions(int cores) {
-        return cores <= CORES_WITH_ONE_COMPILER_MAX
-                ? List.of("-XX:InlineSmallCode=500", "-XX:FreqInlineSize=80", "-XX:MaxInlineLevel=6")
-                : List.of();
     }
 
     private static String logging(boolean json) throws IOException {
