@@ -23,6 +23,18 @@ import org.jspecify.annotations.Nullable;
 @Provider
 @Priority(Priorities.USER) // before IdempotentCommit, which stores the text
 public class JsonAnswers implements ContainerResponseFilter {
+    /** Looking them up takes longer than writing a small answer. */
+    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+            List<Method> accessors = Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getAccessor)
+                    .toList();
+            accessors.forEach(accessor -> accessor.setAccessible(true));
+            return accessors;
+        }
+    };
+
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         Object entity = response.getEntity();
@@ -52,19 +64,16 @@ public class JsonAnswers implements ContainerResponseFilter {
             case Optional<?> optional -> optional.filter(JsonAnswers::hasSecret).isPresent();
             case List<?> list -> list.stream().anyMatch(JsonAnswers::hasSecret);
             case Record answer ->
-                Stream.of(answer.getClass().getRecordComponents())
-                        .anyMatch(component -> hasSecret(valueOf(component, answer)));
+                ACCESSORS.get(answer.getClass()).stream().anyMatch(accessor -> hasSecret(valueOf(accessor, answer)));
             case null, default -> false;
         };
     }
 
-    private static @Nullable Object valueOf(RecordComponent component, Record answer) {
+    private static @Nullable Object valueOf(Method accessor, Record answer) {
         try {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
             return accessor.invoke(answer);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + component, e);
+            throw new IllegalStateException("cannot read " + accessor, e);
         }
     }
 }
