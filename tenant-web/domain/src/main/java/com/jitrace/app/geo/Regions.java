@@ -1,5 +1,7 @@
 package com.jitrace.app.geo;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.ibm.icu.util.ULocale;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Spelling;
@@ -32,6 +34,16 @@ public final class Regions {
     private static final int NAMES_OF_REGION = 3;
 
     private static final Map<String, String[]> NAMES = load();
+
+    private static final int CACHED_COUNTRY_NAMES_MAX = 5_000;
+
+    private record CountryIn(String country, Language language) {}
+
+    /** An item's page names a country dozens of times, and the JDK searches its bundles for each. */
+    private static final Cache<CountryIn, String> COUNTRY_NAMES = Caffeine.newBuilder()
+            .maximumSize(CACHED_COUNTRY_NAMES_MAX)
+            .executor(Runnable::run)
+            .build();
 
     private Regions() {}
 
@@ -251,6 +263,10 @@ public final class Regions {
     }
 
     public static String countryName(String country, Language language) {
+        return COUNTRY_NAMES.get(new CountryIn(country, language), missing -> lookUpCountry(country, language));
+    }
+
+    private static String lookUpCountry(String country, Language language) {
         // files and forms name countries as the console does, so its names stay those of the JDK
         return Language.CONSOLE.contains(language)
                 ? new Locale.Builder().setRegion(country).build().getDisplayCountry(language.locale())

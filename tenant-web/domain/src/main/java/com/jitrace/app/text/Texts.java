@@ -95,6 +95,9 @@ public final class Texts {
      * count, although they are not installed. Readers of Chinese get the original before English, because that is usually Chinese then.
      */
     public Optional<String> pick(Collection<String> tags) {
+        if (tags.isEmpty()) {
+            return Optional.empty();
+        }
         return Stream.of(
                         wanted.stream().takeWhile(one -> !one.code().equals(language.code())),
                         wanted.stream().filter(one -> one.code().equals(language.code())),

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The texts of a verdict in one language, for pages and JSON. */
-public record Wording(Verdict verdict, Texts text) {
+public final class Wording {
     /** The details of reasons that a restore adds; their argument is the day of its backup. */
     public static final String RECORDS_LOST = "status.records-lost";
 
@@ -24,15 +24,33 @@ public record Wording(Verdict verdict, Texts text) {
 
     private static final int COMPARISON_PLACE = 4;
 
+    private final Verdict verdict;
+    private final Texts text;
+    private final Variant variant;
+
+    public Wording(Verdict verdict, Texts text) {
+        this.verdict = verdict;
+        this.text = text;
+        this.variant = Variant.of(verdict);
+    }
+
+    public Verdict verdict() {
+        return verdict;
+    }
+
+    public Texts text() {
+        return text;
+    }
+
     /** red, amber, green, blue or grey. An item that a pack advises against is at least amber. */
     public String colour() {
-        String colour = variant().colour();
+        String colour = variant.colour();
         return verdict.packs().adviseAgainst() && !colour.equals("red") ? "amber" : colour;
     }
 
     /** A few words above the headline: those of the variant, or else the name of the state. */
     public String label() {
-        String own = "verdict." + variant().key().replace(".oneplace", "") + ".label";
+        String own = "verdict." + variant.key().replace(".oneplace", "") + ".label";
         return text.say(text.has(own) ? own : "verdict." + verdict.state() + ".label");
     }
 
@@ -40,7 +58,7 @@ public record Wording(Verdict verdict, Texts text) {
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
                 && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN, Variant.SUPPLIED)
-                        .contains(variant());
+                        .contains(variant);
     }
 
     /** Whether the answer, a pack or a note advises caution. */
@@ -56,17 +74,16 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** Whether it has neither a warning nor a doubt. */
     public boolean isGoodNews() {
-        return !warns()
-                && (colour().equals("green") || isReassuring() || variant().equals(Variant.ofSale(verdict)));
+        return !warns() && (colour().equals("green") || isReassuring() || variant.equals(Variant.ofSale(verdict)));
     }
 
     /** Whether the consumer's place is all that a green answer lacks. */
     public boolean isOnlyPlaceOpen() {
-        return variant().equals(Variant.ON_RECORD) && !verdict.packs().adviseAgainst();
+        return variant.equals(Variant.ON_RECORD) && !verdict.packs().adviseAgainst();
     }
 
     public boolean isMeantForOtherRegion() {
-        return List.of(Variant.OTHER_REGION, Variant.OTHER_MARKET).contains(variant());
+        return List.of(Variant.OTHER_REGION, Variant.OTHER_MARKET).contains(variant);
     }
 
     /** The warnings of packs, and then the platform's own notes. */
@@ -83,9 +100,9 @@ public record Wording(Verdict verdict, Texts text) {
     public List<String> ownNotes() {
         List<String> notes = new ArrayList<>();
         TagRules.reasonOf(verdict)
-                .filter(tag -> !variant().key().endsWith(tag.detail()) && !colour().equals("red"))
+                .filter(tag -> !variant.key().endsWith(tag.detail()) && !colour().equals("red"))
                 .ifPresent(tag -> notes.add(why(tag)));
-        if (verdict.label().isExpired() && !variant().equals(Variant.EXPIRED)) {
+        if (verdict.label().isExpired() && !variant.equals(Variant.EXPIRED)) {
             notes.add(text.say("note.expired", expiry()));
         }
         verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", day(last))));
@@ -144,7 +161,7 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** The first sentence. */
     public String headline() {
-        return text.say("verdict." + variant().key() + ".head", values(variant()));
+        return text.say("verdict." + variant.key() + ".head", values(variant));
     }
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
@@ -156,7 +173,6 @@ public record Wording(Verdict verdict, Texts text) {
 
     /** The second part: what this means, and what to do. */
     public String advice() {
-        Variant variant = variant();
         if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
             return text.say("verdict.RECALLED.general", verdict.brand());
         } else if (verdict.state() != State.SOLD) {
@@ -188,7 +204,7 @@ public record Wording(Verdict verdict, Texts text) {
         if (verdict.state() == State.SOLD
                 && !verdict.isSaid(VerdictRules.SUPPLIED)
                 && verdict.standing().checks() > 0
-                && !variant().equals(Variant.OFTEN_SINCE_SALE)) {
+                && !variant.equals(Variant.OFTEN_SINCE_SALE)) {
             facts.add(text.say("sale.checks", verdict.standing().checksSinceSale()));
         }
         return facts;
@@ -206,10 +222,6 @@ public record Wording(Verdict verdict, Texts text) {
                 first.equals(standing.firstMonth())
                         ? text.say("checks.since-month", standing.checks(), text.month(YearMonth.parse(first)))
                         : text.say("checks.since-day", standing.checks(), day(LocalDate.parse(first))));
-    }
-
-    private Variant variant() {
-        return Variant.of(verdict);
     }
 
     /** Each text of a verdict can use {4}: the sentence that says what to compare, by what the page shows. */

@@ -29,6 +29,7 @@ public class PublicChainFacts {
     private final LoadingCache<ChainGateway, List<BlockLine>> blocks =
             Caffeine.newBuilder().expireAfterWrite(KEPT).build(PublicChainFacts::newest);
     private final ChainGateway chain;
+    private volatile String id = "";
 
     @Inject
     PublicChainFacts(ChainGateway chain) {
@@ -36,7 +37,10 @@ public class PublicChainFacts {
     }
 
     public String chainId() {
-        return chain.genesis().chainId();
+        if (id.isEmpty()) {
+            id = chain.genesis().chainId();
+        }
+        return id;
     }
 
     public NetworkState network() {

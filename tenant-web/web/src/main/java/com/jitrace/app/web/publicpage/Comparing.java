@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Guides a consumer through the comparison of an item with the brand's pictures and signs, with two links at each step. The answers are neither sent
@@ -10,6 +11,8 @@ import java.util.Optional;
 public final class Comparing {
     static final String SAME = "same";
     static final String DIFFERS = "differs";
+
+    private static final Pattern STEP = Pattern.compile("[1-9][0-9]?");
 
     private final ItemPage page;
     private final String asked;
@@ -25,7 +28,7 @@ public final class Comparing {
 
     /** The present step, from 1; 0 when the comparison has not started. */
     public int step() {
-        int number = asked.matches("[1-9][0-9]?") ? Integer.parseInt(asked) : 0;
+        int number = STEP.matcher(asked).matches() ? Integer.parseInt(asked) : 0;
         return number <= total() ? number : 0;
     }
 

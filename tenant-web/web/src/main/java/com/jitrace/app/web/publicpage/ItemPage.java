@@ -29,6 +29,8 @@ public final class ItemPage {
     private final ReaderPlaceForm place;
     private final PackContent packs;
     private final BrandContent brand;
+    private final Optional<Translation> productWords;
+    private final List<Shown> pictures;
 
     ItemPage(Verdict verdict, PageRequest asked, PackContent packs, BrandContent brand) {
         this.brand = brand;
@@ -38,6 +40,8 @@ public final class ItemPage {
         this.asked = asked;
         this.place = new ReaderPlaceForm(asked, lastCountry(verdict));
         this.packs = packs;
+        this.productWords = verdict.productAsReleased().map(sheet -> sheet.words(text));
+        this.pictures = describePictures();
     }
 
     private static String lastCountry(Verdict verdict) {
@@ -148,11 +152,7 @@ public final class ItemPage {
     }
 
     public String title() {
-        return productWords().map(Translation::name).orElseGet(() -> text.say("page.code", verdict.code()));
-    }
-
-    private Optional<Translation> productWords() {
-        return verdict.productAsReleased().map(sheet -> sheet.words(text));
+        return productWords.map(Translation::name).orElseGet(() -> text.say("page.code", verdict.code()));
     }
 
     public String brandName() {
@@ -178,16 +178,20 @@ public final class ItemPage {
 
     /** The brand's description of the product, for comparison with the item. */
     public String description() {
-        return productWords().map(Translation::description).orElse("");
+        return productWords.map(Translation::description).orElse("");
     }
 
     public List<Shown> pictures() {
+        return pictures;
+    }
+
+    private List<Shown> describePictures() {
         List<String> hashes = verdict.product().map(ProductData::pictures).orElse(List.of());
         List<Shown> shown = new ArrayList<>();
         for (String hash : hashes) {
             shown.add(shown(hash, text.say("page.picture", title(), shown.size() + 1)));
         }
-        return shown;
+        return List.copyOf(shown);
     }
 
     private Shown shown(String hash, String description) {
@@ -212,7 +216,7 @@ public final class ItemPage {
     }
 
     public List<String> signs() {
-        return productWords().map(Translation::signs).orElse(List.of());
+        return productWords.map(Translation::signs).orElse(List.of());
     }
 
     public Comparing comparing() {
