@@ -3,7 +3,6 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Texts;
@@ -40,6 +39,10 @@ public final class Wording {
 
     public Texts text() {
         return text;
+    }
+
+    Variant variant() {
+        return variant;
     }
 
     /** red, amber, green, blue or grey. An item that a pack advises against is at least amber. */
@@ -96,61 +99,13 @@ public final class Wording {
                 .toList();
     }
 
-    /** Notes about the tag, the lot's days, an announced recovery, uncertified acts and, if it matters, the age of the record. */
+    /** The platform's own notes. */
     public List<String> ownNotes() {
-        List<String> notes = new ArrayList<>();
-        TagRules.reasonOf(verdict)
-                .filter(tag -> !variant.key().endsWith(tag.detail()) && !colour().equals("red"))
-                .ifPresent(tag -> notes.add(why(tag)));
-        if (verdict.label().isExpired() && !variant.equals(Variant.EXPIRED)) {
-            notes.add(text.say("note.expired", expiry()));
-        }
-        verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", day(last))));
-        verdict.owner()
-                .flatMap(Owner::recovery)
-                .ifPresent(recovery -> notes.add(text.say("note.recovery", day(recovery.from()))));
-        registrationNote().ifPresent(notes::add);
-        verdict.reasons().stream()
-                .filter(reason -> isOfRestore(reason) || verdict.state() == State.UNAVAILABLE)
-                .forEach(reason -> notes.add(why(reason)));
-        for (Verdict.Recall possible : verdict.label().possibleRecalls()) {
-            Object[] words = recall(possible.in(text));
-            notes.add(text.say(
-                    possible.scope().equals("lot") ? "note.recalled-lot" : "note.recalled-some",
-                    possible.subject(),
-                    words[1],
-                    words[2]));
-        }
-        if (!verdict.isGuessable() && LabelText.suggestsOtherKeyboard(verdict.code())) {
-            notes.add(text.say("receiving.keyboard"));
-        }
-        verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
-        if (verdict.record().still()) {
-            notes.add(text.say("note.still"));
-        }
-        if (verdict.record().ageIsSaid()) {
-            notes.add(text.say("note.age", verdict.record().ageMinutes()));
-        } else if (verdict.record().still()) {
-            notes.add(text.say("note.age-seconds", verdict.record().ageSeconds()));
-        }
-        return notes;
+        return new VerdictNotes(this).all();
     }
 
-    private static boolean isOfRestore(Verdict.Reason reason) {
+    static boolean isOfRestore(Verdict.Reason reason) {
         return reason.detail().equals(RECORDS_LOST) || reason.detail().equals(DETAILS_LOST);
-    }
-
-    private Optional<String> registrationNote() {
-        if (verdict.owner().isEmpty()) {
-            return verdict.isHiddenCodeKnown() ? Optional.of(text.say("note.code-known")) : Optional.empty();
-        }
-        return verdict.owner()
-                .map(Owner::registration)
-                .filter(registration -> registration.disputedAt().isPresent())
-                .map(registration -> registration
-                        .voidableFrom()
-                        .map(from -> text.say("note.disputed.word", day(from)))
-                        .orElseGet(() -> text.say("note.disputed.sale")));
     }
 
     /** What backs the owner's registration, as a sentence. */
@@ -161,7 +116,7 @@ public final class Wording {
 
     /** The first sentence. */
     public String headline() {
-        return text.say("verdict." + variant.key() + ".head", values(variant));
+        return text.say("verdict." + variant.key() + ".head", values());
     }
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
@@ -176,9 +131,9 @@ public final class Wording {
         if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
             return text.say("verdict.RECALLED.general", verdict.brand());
         } else if (verdict.state() != State.SOLD) {
-            return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values(variant));
+            return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values());
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
-            return recorded() + " " + text.say("verdict." + variant.key() + ".text", values(variant));
+            return recorded() + " " + text.say("verdict." + variant.key() + ".text", values());
         } else if (variant.colour().equals("blue")
                 && !List.of(Variant.JUST_SOLD, Variant.SUPPLIED).contains(variant)) {
             return text.say(
@@ -225,17 +180,17 @@ public final class Wording {
     }
 
     /** Each text of a verdict can use {4}: the sentence that says what to compare, by what the page shows. */
-    private Object[] values(Variant variant) {
+    private Object[] values() {
         Optional<ProductData> product = verdict.productAsReleased();
         boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent();
         boolean signs =
                 product.filter(sheet -> !sheet.words(text).signs().isEmpty()).isPresent();
-        Object[] values = Arrays.copyOf(ownValues(variant), COMPARISON_PLACE + 1);
+        Object[] values = Arrays.copyOf(ownValues(), COMPARISON_PLACE + 1);
         values[COMPARISON_PLACE] = text.say("compare.with" + (photo ? ".photo" : "") + (signs ? ".signs" : ""));
         return values;
     }
 
-    private Object[] ownValues(Variant variant) {
+    private Object[] ownValues() {
         if (variant.isAboutChecks()) {
             return repeated(verdict.standing());
         }
@@ -261,7 +216,7 @@ public final class Wording {
                 .orElseGet(() -> new Object[] {"", "", ""});
     }
 
-    private Object[] recall(Verdict.Recall recall) {
+    Object[] recall(Verdict.Recall recall) {
         return new Object[] {
             text.say("recall.subject." + recall.scope(), recall.subject()),
             unpunctuated(recall.reason()),
@@ -368,7 +323,7 @@ public final class Wording {
                 .orElseGet(() -> TimeZones.day(millis, "")));
     }
 
-    private String expiry() {
+    String expiry() {
         return verdict.label().days().expires().map(this::day).orElse("");
     }
 

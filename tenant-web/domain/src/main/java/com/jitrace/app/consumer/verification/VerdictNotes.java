@@ -1,0 +1,82 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Words the notes below a verdict: about the tag, the lot's days, the owner, uncertified acts and, if it matters, the age of the record. */
+final class VerdictNotes {
+    private final Wording wording;
+    private final Verdict verdict;
+    private final Texts text;
+
+    VerdictNotes(Wording wording) {
+        this.wording = wording;
+        this.verdict = wording.verdict();
+        this.text = wording.text();
+    }
+
+    List<String> all() {
+        List<String> notes = new ArrayList<>();
+        TagRules.reasonOf(verdict)
+                .filter(tag -> !wording.variant().key().endsWith(tag.detail())
+                        && !wording.colour().equals("red"))
+                .ifPresent(tag -> notes.add(wording.why(tag)));
+        if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
+            notes.add(text.say("note.expired", wording.expiry()));
+        }
+        verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", text.day(last))));
+        verdict.owner()
+                .flatMap(Owner::recovery)
+                .ifPresent(recovery -> notes.add(text.say("note.recovery", wording.day(recovery.from()))));
+        registration().ifPresent(notes::add);
+        verdict.reasons().stream()
+                .filter(reason -> Wording.isOfRestore(reason) || verdict.state() == State.UNAVAILABLE)
+                .forEach(reason -> notes.add(wording.why(reason)));
+        verdict.label().possibleRecalls().forEach(possible -> notes.add(possibleRecall(possible)));
+        if (!verdict.isGuessable() && LabelText.suggestsOtherKeyboard(verdict.code())) {
+            notes.add(text.say("receiving.keyboard"));
+        }
+        notes.addAll(freshness());
+        return notes;
+    }
+
+    private Optional<String> registration() {
+        if (verdict.owner().isEmpty()) {
+            return verdict.isHiddenCodeKnown() ? Optional.of(text.say("note.code-known")) : Optional.empty();
+        }
+        return verdict.owner()
+                .map(Owner::registration)
+                .filter(registration -> registration.disputedAt().isPresent())
+                .map(registration -> registration
+                        .voidableFrom()
+                        .map(from -> text.say("note.disputed.word", wording.day(from)))
+                        .orElseGet(() -> text.say("note.disputed.sale")));
+    }
+
+    private String possibleRecall(Verdict.Recall possible) {
+        Object[] words = wording.recall(possible.in(text));
+        return text.say(
+                possible.scope().equals("lot") ? "note.recalled-lot" : "note.recalled-some",
+                possible.subject(),
+                words[1],
+                words[2]);
+    }
+
+    private List<String> freshness() {
+        List<String> notes = new ArrayList<>();
+        verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
+        if (verdict.record().still()) {
+            notes.add(text.say("note.still"));
+        }
+        if (verdict.record().ageIsSaid()) {
+            notes.add(text.say("note.age", verdict.record().ageMinutes()));
+        } else if (verdict.record().still()) {
+            notes.add(text.say("note.age-seconds", verdict.record().ageSeconds()));
+        }
+        return notes;
+    }
+}
