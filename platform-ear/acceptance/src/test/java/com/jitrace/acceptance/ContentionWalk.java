@@ -26,7 +26,7 @@ public record ContentionWalk(FreshBrand site) {
 
     /** While the receipt of the first scan is on its way to the chain, the others must not accept the part again. */
     public void aPartThatSeveralScannersSeeAtOnceIsAcceptedOnce() throws Exception {
-        Trade trade = new Trade(site);
+        Trade trade = new Trade(site, site.partnerName());
         List<String> parts = trade.partsForTheGate(PARTS);
         String gate = trade.openGate();
         try (ExecutorService scanners = Executors.newFixedThreadPool(SCANNERS)) {
@@ -43,7 +43,7 @@ public record ContentionWalk(FreshBrand site) {
 
     /** A lock on the sold items makes the brand's read model take as long for this sale as the test wants, like a sale of any size. */
     public void aLargeSaleOfOneOrganisationDoesNotKeepAnotherOneWaiting() throws SQLException {
-        Trade trade = new Trade(site);
+        Trade trade = new Trade(site, site.partnerName());
         Trade.Goods parcel = trade.shippedToPartner(10);
         site.awaitProjected();
         Trade.Goods sold = trade.released(200);

@@ -13,6 +13,8 @@ import java.util.Map;
 
 /** A running product with the demo's own brand. */
 public final class DemoSite implements BrandSite, AutoCloseable {
+    static final String DISTRIBUTOR = "Nordlicht Handel";
+
     private final Platform platform;
     private final JsonObject demo;
 

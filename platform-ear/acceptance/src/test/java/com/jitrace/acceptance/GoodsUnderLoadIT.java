@@ -32,7 +32,7 @@ class GoodsUnderLoadIT {
     @BeforeAll
     static void startWithTheFullCompiler() throws IOException {
         site = DemoSite.open("goods-under-load", Map.of("JITRACE_JVM_OPTIONS", ""));
-        trade = new Trade(site);
+        trade = new Trade(site, DemoSite.DISTRIBUTOR);
     }
 
     @AfterAll

@@ -23,7 +23,6 @@ final class IssuedCodes {
     private static final long A_DAY_MILLIS = 86_400_000;
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(60);
     private static final String BRAND = "Domaine du Moulin";
-    private static final String DISTRIBUTOR = "Nordlicht Handel";
     static final String HERE = ",\"region\":\"DE-HH\",\"city\":\"Hamburg\"}";
     private static final int BATCH_CODES_MAX = 500_000;
 
@@ -92,8 +91,8 @@ final class IssuedCodes {
 
     /** Releases, ships and receives the first items of each batch. */
     void deliver(List<String> batches, int items) {
-        String partner =
-                Client.row(brand.get("/api/v1/partners"), "name", DISTRIBUTOR).getString("party");
+        String partner = Client.row(brand.get("/api/v1/partners"), "name", DemoSite.DISTRIBUTOR)
+                .getString("party");
         recordAll(brand, "releases", ranges(batches, items), ",\"region\":\"FR-GES\"}");
         recordAll(brand, "shipments", ranges(batches, items), ",\"to\":\"" + partner + "\"}");
         recordAll(distributor, "receipts", ranges(batches, items), HERE);

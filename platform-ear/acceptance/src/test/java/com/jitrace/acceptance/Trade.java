@@ -24,11 +24,11 @@ final class Trade {
     private final String partnerParty;
     private final String product;
 
-    Trade(BrandSite site) {
+    Trade(BrandSite site, String partnerName) {
         brand = Client.of(site, "brand-admin");
         partner = Client.of(site, "distributor");
         partnerParty =
-                brand.get("/api/v1/partners").asJsonArray().getJsonObject(0).getString("party");
+                Client.row(brand.get("/api/v1/partners"), "name", partnerName).getString("party");
         product = brand.get("/api/v1/products").asJsonArray().getJsonObject(0).getString("id");
     }
 
