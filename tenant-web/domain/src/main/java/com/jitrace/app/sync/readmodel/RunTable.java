@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.bulkinsert.SimilarRows;
 import com.jitrace.app.sync.runstart.RunStarts;
 import java.sql.ResultSet;
 import java.sql.SQLException;

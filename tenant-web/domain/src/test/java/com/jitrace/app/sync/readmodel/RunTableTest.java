@@ -3,6 +3,7 @@ package com.jitrace.app.sync.readmodel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.bulkinsert.SimilarRows;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
-class SimilarRowsTest {
+class RunTableTest {
     private static final String REF = "7F3KQ";
     private static final ItemState SOLD = ItemState.UNTOLD.withStatus(ItemState.SOLD);
 

@@ -1,4 +1,4 @@
-package com.jitrace.app.sync.readmodel;
+package com.jitrace.app.sync.bulkinsert;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
@@ -14,21 +14,21 @@ import org.hibernate.Session;
  * Inserts rows of which many differ only in a few numbers, like those of a sale of scattered items. Their common values are sent once, and the numbers
  * as one JSON array, because binding and parsing every value of every row costs nearly as much as storing it.
  */
-final class SimilarRows {
+public final class SimilarRows {
     /** Fewer rows are not worth a statement of their own. */
-    static final int SIMILAR_ROWS_MIN = 16;
+    public static final int SIMILAR_ROWS_MIN = 16;
 
-    static final int ROWS_PER_INSERT_MAX = 2_000;
+    public static final int ROWS_PER_INSERT_MAX = 2_000;
 
     private final Map<List<?>, List<List<Integer>>> numbersByCommon = new LinkedHashMap<>();
 
     /** The row's columns are those of the common values, and then those of the numbers. */
-    void add(List<?> common, List<Integer> numbers) {
+    public void add(List<?> common, List<Integer> numbers) {
         numbersByCommon.computeIfAbsent(common, first -> new ArrayList<>()).add(numbers);
     }
 
     /** Like {@link Sql#insert}, but in any order. */
-    void insert(Session session, String before, String after) {
+    public void insert(Session session, String before, String after) {
         List<List<?>> others = new ArrayList<>();
         numbersByCommon.forEach((common, rows) -> {
             if (rows.size() < SIMILAR_ROWS_MIN) {
