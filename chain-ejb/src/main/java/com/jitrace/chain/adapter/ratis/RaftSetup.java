@@ -33,6 +33,13 @@ final class RaftSetup {
     /** A new member that does not catch up within this time is tried again later. */
     private static final int JOIN_SECONDS_MAX = 10;
 
+    /**
+     * The leader's pauses after a follower's errors, each with its count; Ratis varies a pause by ±50 %. After more than half the election timeout
+     * it sends only a heartbeat, and only a refused entry tells it that a follower has lost the end of its log. With Ratis's own pauses of 1 to 5 s,
+     * that follower would get no entry until the next election.
+     */
+    private static final String RETRY_PAUSES = "1ms,10, 500ms,1000000000";
+
     private static final String LOG_FILE = "16MB";
 
     /** Raft reserves this much for each new log file. */
@@ -125,6 +132,7 @@ final class RaftSetup {
         // costs a thread switch.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, RETRY_PAUSES);
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, TimeDuration.valueOf(1, TimeUnit.SECONDS));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, TimeDuration.valueOf(2, TimeUnit.SECONDS));
         if (settings.alone()) {

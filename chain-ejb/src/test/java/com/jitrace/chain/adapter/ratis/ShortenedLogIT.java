@@ -1,0 +1,72 @@
+package com.jitrace.chain.adapter.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A follower returns without entries that it had acknowledged, to a leader that still counts on them. */
+@Tag("deep-chain")
+class ShortenedLogIT {
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource({"0, 60", "130, 110"})
+    void theFollowerGetsNewEntriesAgain(int inClosedFile, int inOpenFile) throws Exception {
+        try (ThreeServers three = new ThreeServers(home)) {
+            if (inClosedFile > 0) {
+                order(three, inClosedFile);
+                // each term has its own file
+                long term = three.leader().term();
+                three.leader().handOver(ThreeServers.NAMES);
+                three.until("a new term", () -> three.leader().term() > term);
+            }
+            order(three, inOpenFile);
+            three.order("last");
+            Optional<String> leader = three.leader().leader();
+            String follower = leader.equals(Optional.of("v1")) ? "v2" : "v1";
+            three.upTo("last", follower);
+            List<Path> snapshots = files(follower, "snapshot");
+            three.stop(follower);
+            for (Path snapshot : files(follower, "snapshot")) {
+                // a killed process takes no last snapshot
+                if (!snapshots.contains(snapshot)) {
+                    Files.delete(snapshot);
+                }
+            }
+            Path log = files(follower, "log_inprogress").getFirst();
+            Files.write(log, Arrays.copyOf(Files.readAllBytes(log), (int) Files.size(log) / 2));
+            // after ten errors the leader pauses between its tries
+            order(three, 30);
+
+            three.start(follower);
+            three.order("new");
+
+            assertThat(three.upTo("new", follower)).contains("last");
+            assertThat(three.one(follower).trouble()).isEmpty();
+        }
+    }
+
+    private static void order(ThreeServers three, int entries) throws Exception {
+        for (int i = 0; i < entries; i++) {
+            three.order("entry " + i);
+        }
+    }
+
+    private List<Path> files(String node, String prefix) throws IOException {
+        try (Stream<Path> all = Files.walk(home.resolve(node))) {
+            return all.filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
+                    .toList();
+        }
+    }
+}
