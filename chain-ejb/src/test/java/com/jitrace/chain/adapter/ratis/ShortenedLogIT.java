@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class ShortenedLogIT {
 
     @ParameterizedTest
     @CsvSource({"0, 60", "130, 110"})
-    void theFollowerGetsNewEntriesAgain(int inClosedFile, int inOpenFile) throws Exception {
+    void aFollowerWhoseLogWasCutGetsEntriesAgain(int inClosedFile, int inOpenFile) throws Exception {
         try (ThreeServers three = new ThreeServers(home)) {
             if (inClosedFile > 0) {
                 order(three, inClosedFile);
@@ -31,11 +32,7 @@ class ShortenedLogIT {
                 three.leader().handOver(ThreeServers.NAMES);
                 three.until("a new term", () -> three.leader().term() > term);
             }
-            order(three, inOpenFile);
-            three.order("last");
-            Optional<String> leader = three.leader().leader();
-            String follower = leader.equals(Optional.of("v1")) ? "v2" : "v1";
-            three.upTo("last", follower);
+            String follower = followerWith(inOpenFile, three);
             List<Path> snapshots = files(follower, "snapshot");
             three.stop(follower);
             for (Path snapshot : files(follower, "snapshot")) {
@@ -46,15 +43,38 @@ class ShortenedLogIT {
             }
             Path log = files(follower, "log_inprogress").getFirst();
             Files.write(log, Arrays.copyOf(Files.readAllBytes(log), (int) Files.size(log) / 2));
-            // after ten errors the leader pauses between its tries
-            order(three, 30);
 
-            three.start(follower);
-            three.order("new");
-
-            assertThat(three.upTo("new", follower)).contains("last");
-            assertThat(three.one(follower).trouble()).isEmpty();
+            assertCatchesUp(follower, three);
         }
+    }
+
+    /** The remedy that a node names if Raft's files cannot be read. */
+    @Test
+    void aFollowerWhoseFolderWasMovedAsideGetsEntriesAgain() throws Exception {
+        try (ThreeServers three = new ThreeServers(home)) {
+            String follower = followerWith(60, three);
+            three.stop(follower);
+            Files.move(home.resolve(follower), home.resolve("aside"));
+
+            assertCatchesUp(follower, three);
+        }
+    }
+
+    private static String followerWith(int entries, ThreeServers three) throws Exception {
+        order(three, entries);
+        three.order("last");
+        String follower = three.leader().leader().equals(Optional.of("v1")) ? "v2" : "v1";
+        three.upTo("last", follower);
+        return follower;
+    }
+
+    private static void assertCatchesUp(String follower, ThreeServers three) throws Exception {
+        // after ten errors the leader pauses between its tries
+        order(three, 30);
+        three.start(follower);
+        three.order("new");
+        assertThat(three.upTo("new", follower)).endsWith("new");
+        assertThat(three.one(follower).trouble()).isEmpty();
     }
 
     private static void order(ThreeServers three, int entries) throws Exception {
