@@ -1,5 +1,6 @@
 package com.jitrace.acceptance.browser;
 
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Playwright;
@@ -25,6 +26,10 @@ public final class ChromiumFinder {
             "--disable-dev-shm-usage",
             "--disable-site-isolation-trials");
 
+    /** A page of a test lives for a second or two, in which V8's optimising compilers and frequent collections cost more than they save. */
+    private static final String SHORT_LIVED_PAGES = "--js-flags=--no-opt --no-maglev --no-flush-bytecode"
+            + " --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256";
+
     /** Limit for texts that appear only after an entry became final; long, because the machine may be busy. */
     private static final double SAID_MILLIS = 60_000;
 
@@ -42,6 +47,10 @@ public final class ChromiumFinder {
     public static Browser launch(Playwright playwright, String... more) {
         var switches = new java.util.ArrayList<>(QUIET);
         switches.addAll(List.of(more));
+        // the full size measures pages, so it has the browser that people have
+        if (!TestSize.isFull()) {
+            switches.add(SHORT_LIVED_PAGES);
+        }
         if (DebianPackage.root()) {
             switches.add("--no-sandbox");
         }

@@ -3,7 +3,6 @@ package com.jitrace.acceptance.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.jitrace.acceptance.BrandSite;
 import com.jitrace.acceptance.Screenshots;
 import com.jitrace.acceptance.SharedSite;
@@ -12,7 +11,6 @@ import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Download;
-import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -40,20 +38,6 @@ final class Desk implements AutoCloseable {
               const ofAct = element.closest('[data-for]');
               if (!ofAct || ofAct.checkVisibility()) return '';
               return `#${ofAct.closest('form').id} [name=act][value=${ofAct.dataset.for.split(' ')[0]}]`;
-            }""";
-
-    /** Findings are checked again if the page replaced a part meanwhile, because axe then measures elements that are gone. */
-    private static final String VIOLATIONS = """
-            async () => {
-              const runOnly = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-              for (let runsLeft = 5; ; runsLeft--) {
-                const parts = [...document.querySelectorAll('[data-live]')];
-                const {violations} = await axe.run({runOnly, resultTypes: ['violations'], iframes: false});
-                // a link that is half scrolled under the sticky header counts as too small
-                if (runsLeft && scrollY && violations.some(rule => rule.id === 'target-size')) scrollTo(0, 0);
-                else if (!violations.length || !runsLeft || parts.every(part => part.isConnected))
-                  return violations.map(rule => rule.id + ' ' + rule.nodes[0].html);
-              }
             }""";
 
     private static final int CLICKS_TO_SIGHT_MAX = 4;
@@ -326,20 +310,9 @@ final class Desk implements AutoCloseable {
 
     static void shoot(Page page, String name) {
         Screenshots.ofPage(page, name);
-        assertThat(violations(page)).as("accessibility of " + name).isEmpty();
-    }
-
-    /** Runs axe in the page itself: {@link AxeBuilder#analyze} loads it anew and opens a second page for each check. */
-    static List<String> violations(Page page) {
-        PageReadiness.await(page);
-        List<String> found = new ArrayList<>();
-        for (Frame frame : page.frames()) {
-            if (!Boolean.TRUE.equals(frame.evaluate("'axe' in window"))) {
-                frame.evaluate(AxeBuilder.getAxeScript());
-            }
-            ((List<?>) frame.evaluate(VIOLATIONS)).forEach(violation -> found.add(String.valueOf(violation)));
-        }
-        return found;
+        assertThat(Accessibility.violations(page))
+                .as("accessibility of " + name)
+                .isEmpty();
     }
 
     @Override

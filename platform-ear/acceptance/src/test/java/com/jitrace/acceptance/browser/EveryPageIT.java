@@ -77,6 +77,12 @@ class EveryPageIT {
             .map(id -> "a[data-testid=" + id + "]")
             .collect(Collectors.joining(","));
 
+    /** A button without a name, and a text that differs from a readable one only by its parent's background. */
+    private static final String PLANTED_FAULTS = """
+            <button></button>
+            <div style="background: #fff"><p style="color: #000">On white</p></div>
+            <div style="background: #333"><p style="color: #000">On grey</p></div>""";
+
     @RegisterExtension
     static final SharedSite site = new SharedSite();
 
@@ -100,10 +106,11 @@ class EveryPageIT {
         }
         try (Desk desk = Desk.stranger(site, "/console/signin.xhtml")) {
             walk("visitor", desk.page(), things.addressesOfVisitors());
-            desk.page().evaluate("document.body.append(document.createElement('button'))");
-            assertThat(Desk.violations(desk.page()))
-                    .as("a planted fault")
-                    .anyMatch(one -> one.startsWith("button-name"));
+            desk.page().evaluate("html => document.body.insertAdjacentHTML('beforeend', html)", PLANTED_FAULTS);
+            assertThat(Accessibility.violations(desk.page()))
+                    .as("planted faults")
+                    .anyMatch(one -> one.startsWith("button-name"))
+                    .anyMatch(one -> one.startsWith("color-contrast") && one.contains("On grey"));
         }
         Files.writeString(Files.createDirectories(SHOTS).resolve("every-page.html"), sheet);
         System.out.println("every page: " + views + " views, " + faults.size() + " faults");
@@ -222,7 +229,7 @@ class EveryPageIT {
         for (int width : WIDTHS) {
             String view = name + "-" + width;
             page.setViewportSize(width, 800);
-            Desk.violations(page).forEach(violation -> faults.add(view + ": " + violation));
+            Accessibility.violations(page).forEach(violation -> faults.add(view + ": " + violation));
             if (Boolean.TRUE.equals(
                     page.evaluate("[...document.querySelectorAll('html, dialog[open], .ui-datatable-tablewrapper')]"
                             + ".some(box => box.scrollWidth > box.clientWidth)"))) {

@@ -215,7 +215,7 @@ record ExportedSiteWalk(FreshBrand site, Path folder) {
         page.navigate(origin + path("OPEN"));
         assertThat(page.locator(".verdict.blue")).containsText(site.brandName() + " issued this code");
         assertThat(page.locator("main").innerText()).contains("3.9").doesNotContain("LiFePO4");
-        assertThat(Desk.violations(page)).isEmpty();
+        assertThat(Accessibility.violations(page)).isEmpty();
         Desk.shoot(page, "exported-site");
         page.navigate(origin + path("RECALLED") + "?lang=zh-CN");
         assertThat(page.locator(".verdict.red")).containsText("召回");

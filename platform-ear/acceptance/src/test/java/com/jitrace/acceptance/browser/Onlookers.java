@@ -114,7 +114,9 @@ final class Onlookers implements AutoCloseable {
         views++;
         shoot(name, page);
         page.locator("main details:not(#check)").evaluateAll("all => all.forEach(one => one.open = true)");
-        assertThat(Desk.violations(page)).as("accessibility of " + name).isEmpty();
+        assertThat(Accessibility.violations(page))
+                .as("accessibility of " + name)
+                .isEmpty();
         Object over = page.evaluate("document.documentElement.scrollWidth - window.innerWidth");
         assertThat(((Number) over).intValue()).as(name + " scrolls sideways").isLessThanOrEqualTo(0);
         String text = page.locator("body").innerText();

@@ -141,7 +141,7 @@ final class Phone implements AutoCloseable {
     }
 
     private void inspect(String view) {
-        Desk.violations(page).forEach(violation -> faults.add(view + ": " + violation));
+        Accessibility.violations(page).forEach(violation -> faults.add(view + ": " + violation));
         if (Boolean.TRUE.equals(page.evaluate("document.documentElement.scrollWidth > innerWidth"))) {
             faults.add(view + " scrolls sideways");
         }

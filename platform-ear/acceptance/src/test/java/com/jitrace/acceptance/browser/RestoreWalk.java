@@ -26,8 +26,9 @@ public final class RestoreWalk {
             assertThat(lostRow(page, recalledBatch)).containsText("Kept");
             assertThat(lostRow(page, "Sold")).containsText("Kept");
             assertThat(page.getByTestId("checklist")).containsText("Do not print the same codes again");
+            assertThat(page.getByTestId("checklist")).containsText("Mark stolen goods again");
             Screenshots.ofPage(page, "restore");
-            assertThat(Desk.violations(page)).isEmpty();
+            assertThat(Accessibility.violations(page)).isEmpty();
 
             desk.click("close-review").isRefused("suspended first");
             desk.click("confirm-all").isTold("Confirmed");
