@@ -87,7 +87,7 @@ public class RestorePage implements WorkWaiting {
                     isAdopted()
                             ? List.of("lots", "prints", "serials", "contacts")
                             : List.of("recalls", "codes", "owners"));
-            all.addAll(List.of("tags", "code-access", "settings"));
+            all.addAll(List.of("marks", "tags", "code-access", "settings"));
         }
         if (isAdministrator()) {
             all.addAll(List.of("people", who.has(Role.OPERATOR) ? "customers" : "partners", "links"));
