@@ -18,7 +18,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.file.virtualfs.VirtualFileSystemFactory;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.sftp.SftpModuleProperties;
 import org.apache.sshd.sftp.server.SftpSubsystemFactory;
@@ -46,6 +48,8 @@ class SftpRoutesIT {
 
     private Body serve(Path home) throws IOException {
         server.setHost("127.0.0.1");
+        // the default, sntrup761, takes a second for each connection; OpenSshIT has it
+        server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.curve25519)));
         server.setKeyPairProvider(KeyPairProvider.wrap(otherHostKey, hostKey));
         server.setPasswordAuthenticator(
                 (user, password, session) -> passwords.add(password) && password.equals("right"));
