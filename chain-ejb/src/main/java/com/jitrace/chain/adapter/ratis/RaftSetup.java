@@ -36,7 +36,7 @@ final class RaftSetup {
     /**
      * The leader's pauses after a follower's errors, each with its count; Ratis varies a pause by ±50 %. After more than half the election timeout
      * it sends only a heartbeat, and only a refused entry tells it that a follower has lost the end of its log. With Ratis's own pauses of 1 to 5 s,
-     * that follower would get no entry until the next election.
+     * that follower would get no entry until the next election. With these, half of the tries carry entries, and none to a follower that is down.
      */
     private static final String RETRY_PAUSES = "1ms,10, 500ms,1000000000";
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower returns without entries that it had acknowledged, to a leader that still counts on them. */
 @Tag("deep-chain")
@@ -25,13 +25,7 @@ class ShortenedLogIT {
     @CsvSource({"0, 60", "130, 110"})
     void aFollowerWhoseLogWasCutGetsEntriesAgain(int inClosedFile, int inOpenFile) throws Exception {
         try (ThreeServers three = new ThreeServers(home)) {
-            if (inClosedFile > 0) {
-                order(three, inClosedFile);
-                // each term has its own file
-                long term = three.leader().term();
-                three.leader().handOver(ThreeServers.NAMES);
-                three.until("a new term", () -> three.leader().term() > term);
-            }
+            fillClosedFile(inClosedFile, three);
             String follower = followerWith(inOpenFile, three);
             List<Path> snapshots = files(follower, "snapshot");
             three.stop(follower);
@@ -48,16 +42,31 @@ class ShortenedLogIT {
         }
     }
 
-    /** The remedy that a node names if Raft's files cannot be read. */
-    @Test
-    void aFollowerWhoseFolderWasMovedAsideGetsEntriesAgain() throws Exception {
+    /** The remedy that a node names if Raft's files cannot be read. The leader deletes a closed file of 550 entries at its next snapshot. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 550})
+    void aFollowerWhoseFolderWasMovedAsideGetsEntriesAgain(int inClosedFile) throws Exception {
         try (ThreeServers three = new ThreeServers(home)) {
-            String follower = followerWith(60, three);
+            fillClosedFile(inClosedFile, three);
+            String follower = followerWith(110, three);
             three.stop(follower);
             Files.move(home.resolve(follower), home.resolve("aside"));
 
             assertCatchesUp(follower, three);
         }
+    }
+
+    /** Each term has its own file. */
+    private static void fillClosedFile(int entries, ThreeServers three) throws Exception {
+        order(three, entries);
+        long term = three.leader().term();
+        three.until("a new term", () -> {
+            boolean closed = entries == 0 || three.leader().term() > term;
+            if (!closed) {
+                three.leader().handOver(ThreeServers.NAMES);
+            }
+            return closed;
+        });
     }
 
     private static String followerWith(int entries, ThreeServers three) throws Exception {
@@ -73,7 +82,8 @@ class ShortenedLogIT {
         order(three, 30);
         three.start(follower);
         three.order("new");
-        assertThat(three.upTo("new", follower)).endsWith("new");
+        three.until(
+                follower + " gets the new entry", () -> three.heard(follower).contains("new"));
         assertThat(three.one(follower).trouble()).isEmpty();
     }
 
