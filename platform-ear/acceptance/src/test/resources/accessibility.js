@@ -6,8 +6,10 @@
   const OF_CONTRAST = ['color', 'fontSize', 'fontWeight', 'textShadow', 'backgroundColor', 'backgroundImage', 'opacity'];
 
   // Contrast is half of axe's work. A text is not measured again if one has passed that has the same styles, as do all its ancestors.
+  // That overlooks a background from a sibling, so the full size measures each text.
   const styles = new Map();
   const passed = new Set();
+  let measuresEachText = false;
   const stylesOf = element => {
     if (!element) return '';
     if (!styles.has(element)) {
@@ -20,7 +22,7 @@
   };
   const measure = axe._audit.checks['color-contrast'].evaluate;
   function measureOnce(element, ...more) {
-    if (passed.has(stylesOf(element))) return true;
+    if (!measuresEachText && passed.has(stylesOf(element))) return true;
     const result = measure.call(this, element, ...more);
     if (result === true && axe.commons.dom.isVisibleOnScreen(element)) passed.add(stylesOf(element));
     return result;
@@ -28,7 +30,8 @@
   axe.configure({ checks: [{ id: 'color-contrast', evaluate: measureOnce }] });
 
   // Findings are checked again if the page replaced a part meanwhile, because axe then measures elements that are gone.
-  window.findViolations = async () => {
+  window.findViolations = async eachText => {
+    measuresEachText = eachText;
     for (let repeatsLeft = REPEATS_MAX; ; repeatsLeft--) {
       styles.clear();
       passed.clear();

@@ -1,6 +1,7 @@
 package com.jitrace.acceptance.browser;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
+import com.jitrace.rules.TestSize;
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -25,7 +26,8 @@ final class Accessibility {
             if (!Boolean.TRUE.equals(frame.evaluate("'findViolations' in window"))) {
                 frame.evaluate(SCRIPT);
             }
-            ((List<?>) frame.evaluate("findViolations()")).forEach(violation -> found.add(String.valueOf(violation)));
+            ((List<?>) frame.evaluate("eachText => findViolations(eachText)", TestSize.isFull()))
+                    .forEach(violation -> found.add(String.valueOf(violation)));
         }
         return found;
     }

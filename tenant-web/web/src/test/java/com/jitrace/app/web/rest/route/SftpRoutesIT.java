@@ -48,7 +48,7 @@ class SftpRoutesIT {
 
     private Body serve(Path home) throws IOException {
         server.setHost("127.0.0.1");
-        // the default, sntrup761, takes a second for each connection; OpenSshIT has it
+        // the default, sntrup761, takes a second for each connection
         server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.curve25519)));
         server.setKeyPairProvider(KeyPairProvider.wrap(otherHostKey, hostKey));
         server.setPasswordAuthenticator(
