@@ -85,9 +85,9 @@ public class RestorePage implements WorkWaiting {
         if (who.has(Role.BRAND_ADMIN)) {
             all.addAll(
                     isAdopted()
-                            ? List.of("lots", "prints", "serials", "contacts")
-                            : List.of("recalls", "codes", "owners"));
-            all.addAll(List.of("marks", "tags", "code-access", "settings"));
+                            ? List.of("marks", "lots", "prints", "serials", "contacts")
+                            : List.of("recalls", "marks", "codes", "owners"));
+            all.addAll(List.of("tags", "code-access", "settings"));
         }
         if (isAdministrator()) {
             all.addAll(List.of("people", who.has(Role.OPERATOR) ? "customers" : "partners", "links"));
