@@ -83,11 +83,15 @@ final class BlockProposer implements Runnable {
         }
     }
 
-    /** Proposes at most one block. Returns false if there was nothing to do, or if it could not be done at present. */
-    boolean step() throws InterruptedException {
+    void haltIfOrderingFailed() {
         if (chain.haltReason().isEmpty()) {
             ordering.trouble().ifPresent(chain::halt);
         }
+    }
+
+    /** Proposes at most one block. Returns false if there was nothing to do, or if it could not be done at present. */
+    boolean step() throws InterruptedException {
+        haltIfOrderingFailed();
         if (chain.haltReason().isPresent()) {
             // A leader that proposes nothing would block all other validators.
             ordering.leave();

@@ -180,6 +180,8 @@ public final class Node implements ChainGateway, AutoCloseable {
                 peers.proposals().announced(term, body);
             }
         });
+        // at once, or the node would give receipts for batches that it cannot pass on
+        proposer.haltIfOrderingFailed();
     }
 
     boolean step() throws InterruptedException {

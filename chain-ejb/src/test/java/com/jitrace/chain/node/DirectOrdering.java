@@ -8,6 +8,16 @@ import java.util.concurrent.CompletableFuture;
 /** Delivers proposed bodies at once, in the order of the proposals. */
 public final class DirectOrdering implements Ordering {
     private Consumer consumer = (ofTerm, body) -> Taking.DONE;
+    private volatile Optional<String> trouble = Optional.empty();
+
+    void fail(String why) {
+        trouble = Optional.of(why);
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return trouble;
+    }
 
     @Override
     public synchronized void start(Consumer to) {

@@ -221,6 +221,7 @@ class FaultsIT {
                 } else {
                     outcome = "made again";
                     again++;
+                    assertKeepsWorking(member, what);
                 }
                 System.out.println("faults: that node: " + outcome);
                 othersGoOn(four, "that node is seen to");
@@ -248,6 +249,15 @@ class FaultsIT {
             Four.await("it ends", () -> !member.running());
             assertThat(member.log()).contains("remove its folder chain/state");
         }
+    }
+
+    /** A node that has called itself sound must get its clients' batches into blocks. */
+    private static void assertKeepsWorking(Four.Member member, String damage) throws InterruptedException {
+        long now = System.currentTimeMillis();
+        Four.await(
+                "a batch of its own is final after " + damage,
+                () -> member.lastFinalDue >= now || !haltReason(member).equals("-"));
+        assertThat(haltReason(member)).as("a late halt after " + damage).isEqualTo("-");
     }
 
     /** Why the node has halted; the text of its answer. */
