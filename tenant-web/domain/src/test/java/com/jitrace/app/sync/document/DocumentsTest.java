@@ -8,6 +8,8 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -24,11 +26,11 @@ class DocumentsTest {
         Documents documents = APPLICATION.the(Documents.class);
         CanonicalJson document = CanonicalJson.EMPTY.with("name", "Stored twice at once");
 
+        List<Optional<CanonicalJson>> seen = new ArrayList<>();
+
         String hash = databases.of(brand, session -> {
             // this read fixes what the transaction sees
-            assertThat(documents.document(
-                            session, Hash.over(document.canonical()).hex()))
-                    .isEmpty();
+            seen.add(documents.document(session, Hash.over(document.canonical()).hex()));
             CompletableFuture.supplyAsync(
                             () -> databases.of(brand, other -> documents.storeDocument(other, document)),
                             work -> Thread.ofPlatform().start(work))
@@ -36,6 +38,8 @@ class DocumentsTest {
             return documents.storeDocument(session, document);
         });
 
+        // with MariaDB's snapshot isolation the transaction is repeated, and then finds the document
+        assertThat(seen.getFirst()).isEmpty();
         Optional<CanonicalJson> stored = databases.of(brand, session -> documents.document(session, hash));
         assertThat(stored).contains(document);
     }
