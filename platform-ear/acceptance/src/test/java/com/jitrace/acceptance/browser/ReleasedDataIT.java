@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.jitrace.acceptance.Running;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.launcher.Platform;
+import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.plugins.JarStatus.Accepted;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
@@ -89,7 +90,11 @@ class ReleasedDataIT {
 
     private static Platform start(Path home, ShiftedClock clock) throws IOException {
         Path application = clock.copyOf(Release.settings(home).application().war());
-        return Running.start(home, Map.of("JITRACE_DEMO", "true", "JITRACE_WAR", application.toString()));
+        try {
+            return Running.start(home, Map.of("JITRACE_DEMO", "true", "JITRACE_WAR", application.toString()));
+        } finally {
+            DataFolder.delete(application);
+        }
     }
 
     private static void itsPacksRun(Release release, Platform platform, Caller anybody) throws IOException {

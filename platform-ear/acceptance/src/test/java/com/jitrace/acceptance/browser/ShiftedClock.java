@@ -2,7 +2,6 @@ package com.jitrace.acceptance.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.acceptance.Running;
 import com.jitrace.acceptance.Site;
 import com.microsoft.playwright.Browser;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -49,16 +49,22 @@ record ShiftedClock(Duration offset) {
         return AuthenticatorApp.code(secret, Math.toIntExact(2 * offset.toMinutes() + 1));
     }
 
-    /** A copy of the unpacked application that has this clock. */
+    /**
+     * A copy of the unpacked application that has this clock; the caller deletes it. It lies beside the original and links to its libraries, so that
+     * both share the unpacked server and its class archive.
+     */
     Path copyOf(Path application) throws IOException {
-        Path copy = Running.newHome("app").resolve(application.getFileName());
+        Path copy = application.resolveSibling("shifted-" + UUID.randomUUID());
         List<URL> classPath = new ArrayList<>(
                 List.of(application.resolve("WEB-INF/classes").toUri().toURL()));
         try (Stream<Path> files = Files.walk(application)) {
             for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(application.relativize(file)));
+                Path target = copy.resolve(application.relativize(file));
                 if (file.toString().endsWith(".jar")) {
+                    Files.createSymbolicLink(target, file);
                     classPath.add(file.toUri().toURL());
+                } else {
+                    Files.copy(file, target);
                 }
             }
         }

@@ -31,6 +31,15 @@ final class Libraries {
         }
     }
 
+    /** Without links, so that each way to the same files has the same class archive. */
+    static Path realPath(Path library) {
+        try {
+            return library.toRealPath();
+        } catch (IOException e) {
+            throw new CannotStart(library + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
     private static boolean isPlain(Path file) {
         try (JarFile jar = new JarFile(file.toFile())) {
             return SIGNS_OF_AN_APPLICATION.stream().allMatch(sign -> jar.getEntry(sign) == null);

@@ -90,8 +90,9 @@ public final class MicroServer implements AutoCloseable {
         Path war = order.application().war();
         UnpackedServer unpacked = UnpackedServer.beside(war, Jars.payaraMicro(), folder);
         List<Path> plain = Libraries.withoutBeans(war);
-        List<Path> classPath = unpacked.classPath(
-                Stream.concat(plain.stream(), Stream.of(Jars.connector())).toList());
+        List<Path> classPath =
+                unpacked.classPath(Stream.concat(plain.stream().map(Libraries::realPath), Stream.of(Jars.connector()))
+                        .toList());
         ClassArchive archive = ClassArchive.of(unpacked.root(), classPath, folder);
         WorkCopy copy = WorkCopy.make(war, plain, order.packs(), folder.tmp().resolve("jitrace"), new SecureRandom());
         Child process = Child.start(new Child.Order(
