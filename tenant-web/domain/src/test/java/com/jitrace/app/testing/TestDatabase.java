@@ -40,7 +40,7 @@ import org.hibernate.engine.transaction.jta.platform.internal.JBossStandAloneJta
 
 /**
  * The embedded database, or the server that JITRACE_TEST_DB_URL and its companions name, with a pool whose connections join the transaction, and the
- * product's persistence units. The server's files are kept between runs, the organisations are not.
+ * product's persistence units. Each run begins without organisations.
  */
 final class TestDatabase {
     private static final int CONNECTIONS_MAX = 24;
@@ -61,8 +61,9 @@ final class TestDatabase {
         try {
             if (server instanceof EmbeddedDatabase) {
                 spareTheDisk(server);
+            } else {
+                dropOrganisations();
             }
-            dropOrganisations();
         } catch (SQLException e) {
             throw new IllegalStateException("the database for tests", e);
         }
@@ -121,7 +122,17 @@ final class TestDatabase {
     private static Database start(DataFolder folder) {
         return settings().database() instanceof External other
                 ? ExternalDatabase.check(other, folder, line -> {})
-                : EmbeddedDatabase.start(folder);
+                : startEmpty(folder);
+    }
+
+    /** New files are made faster than the thousands of tables of the last run are dropped. */
+    private static Database startEmpty(DataFolder folder) {
+        try {
+            DataFolder.delete(folder.root().resolve("db"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return EmbeddedDatabase.start(folder);
     }
 
     private static String setting(String name) {
