@@ -30,7 +30,7 @@ class OtherServersIT {
     private static final Path ROOT =
             Path.of(System.getProperty("jitrace.root", "../..")).toAbsolutePath();
 
-    /** Give the tag {@code mysql} to a test class that reaches a migration or much hand-written SQL. The embedded database is a MariaDB. */
+    /** Give the tag {@code mysql} to a test that reaches a migration or much hand-written SQL, not to its variants. The embedded database is a MariaDB. */
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // for many test classes together
     void theMigrationsAndTheHandWrittenSqlWorkOnMySql() throws Exception {

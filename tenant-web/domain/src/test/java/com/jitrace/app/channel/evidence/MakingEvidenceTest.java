@@ -23,7 +23,6 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("mysql")
 class MakingEvidenceTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String MARKUP = "<b>{0}</b> ) Tj 'x'";
@@ -77,6 +76,7 @@ class MakingEvidenceTest {
     }
 
     @Test
+    @Tag("mysql")
     void proofsAreLimitedAndTheListOfItemsHasNoCodes() throws IOException {
         TestTroubles troubles = TestTroubles.atShop("Many");
         TestChannel wine = troubles.channel();

@@ -36,7 +36,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("mysql")
 class FirstLabelTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String PASSWORD = "a password of a test";
@@ -48,6 +47,7 @@ class FirstLabelTest {
     private final ApprovingAlone alone = APPLICATION.the(ApprovingAlone.class);
 
     @Test
+    @Tag("mysql")
     void theOnlyAdministratorMakesAThousandLabelsInAllAndNothingElse() {
         assertThat(used()).isEmpty();
         orderCodes(600);

@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("mysql")
 class FailedSignInsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final SignedIn ADMIN =
@@ -40,6 +39,7 @@ class FailedSignInsTest {
     }
 
     @Test
+    @Tag("mysql")
     void guessesFromManyNetsLeaveEachNetOneTryForADay() {
         FailedSignIns failedSignIns = APPLICATION.the(FailedSignIns.class);
         for (int net = 0; net <= FailedSignIns.ALL_NETS_TRIES_MAX; net++) {

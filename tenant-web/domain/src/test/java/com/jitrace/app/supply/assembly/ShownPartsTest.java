@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks on a real database which parts of an item its page shows, and in which condition. */
-@Tag("mysql")
 class ShownPartsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
@@ -124,6 +123,7 @@ class ShownPartsTest {
     }
 
     @Test
+    @Tag("mysql")
     void aHoldIsSaidAndARecallComesFirst() {
         held("items", "7F3KQ", 5, 5);
         assertThat(condition(4, "Shaft")).isEqualTo(Condition.IN_ORDER);

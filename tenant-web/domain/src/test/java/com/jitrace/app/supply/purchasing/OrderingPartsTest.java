@@ -42,7 +42,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("mysql")
 class OrderingPartsTest {
     private final TestWorks works = new TestWorks(10);
     private final LocalDate today =
@@ -57,6 +56,7 @@ class OrderingPartsTest {
     }
 
     @Test
+    @Tag("mysql")
     void acceptedPartsFillTheOrderThatIsDueFirstAndBothSidesSeeWhereThingsStand() {
         assertThat(List.of(
                         order("B", 2, 5),

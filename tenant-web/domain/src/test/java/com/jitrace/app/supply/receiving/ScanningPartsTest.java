@@ -36,7 +36,6 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("mysql")
 class ScanningPartsTest {
     private static final TestWorks WORKS = new TestWorks(100);
     private static final String TOO_THICK = "QUARANTINE [OUT_OF_TOLERANCE]";
@@ -55,6 +54,7 @@ class ScanningPartsTest {
     }
 
     @Test
+    @Tag("mysql")
     void aPartThatWasMeasuredBadStaysOutAtEveryGateUntilASecondPersonLetsItIn() {
         String gate = deliver(0, 9, new Sampling(Sampling.Plan.EVERY, 5));
         assertThat(WORKS.measure(gate, 0, THICK)).isEqualTo(TOO_THICK);
@@ -196,6 +196,7 @@ class ScanningPartsTest {
     }
 
     @Test
+    @Tag("mysql")
     void casesComeInBySampleAreOpenedOrGoBackWhole() throws IOException {
         WORKS.register(30, 59, "批-7", GOOD);
         List<String> cases = WORKS.pack(30, 59, 10);
@@ -257,6 +258,7 @@ class ScanningPartsTest {
     }
 
     @Test
+    @Tag("mysql")
     void theMigrationKeepsOutWhatEarlierDecisionsPutAside() throws IOException {
         String gate = deliver(70, 71, Sampling.NOTHING);
         WORKS.measure(gate, 70, THICK);

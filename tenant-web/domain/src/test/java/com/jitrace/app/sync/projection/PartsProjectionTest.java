@@ -49,7 +49,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The projection of assemblies, disassemblies and counted parts, for organisations with different visibility. */
-@Tag("mysql")
 class PartsProjectionTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
@@ -105,6 +104,7 @@ class PartsProjectionTest {
     }
 
     @Test
+    @Tag("mysql")
     void theMakerSeesWhatIsInEveryItemAndWhereEveryCountedPartIs() {
         project(OF_THE_MAKER);
         assertThat(inCar(1)).containsExactly("7F3KQ 0-3", "7F3KQ 5-5");
@@ -179,6 +179,7 @@ class PartsProjectionTest {
     }
 
     @Test
+    @Tag("mysql")
     void theSameBlocksOnceMoreGiveTheSameRowsForEveryone() {
         block(MAKER, new Disassemble(car(1), parts("1-2", 3), NOTHING));
         block(MAKER, stock(Stock.Flow.OUT, 5, ""));

@@ -51,7 +51,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The projection of certified blocks into one organisation's read model: visibility, corrections, recalls, units, and a complete rebuild. */
-@Tag("mysql")
 class ProjectionTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
@@ -112,6 +111,7 @@ class ProjectionTest {
     }
 
     @Test
+    @Tag("mysql")
     void theSameBlocksOnceMoreGiveTheSameRows() {
         block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
         SignedBatch wrong = block(SHOP, new Receive(items(0, 9), LYON));
@@ -126,6 +126,7 @@ class ProjectionTest {
     }
 
     @Test
+    @Tag("mysql")
     void aSaleThatIsCorrectedOrReturnedDoesNotCountAndACorrectedReturnCountsAgain() {
         SignedBatch sold = block(BRAND, new Sell(items(0, 9), LYON));
         block(BRAND, correction(sold, 0, 1));
@@ -173,6 +174,7 @@ class ProjectionTest {
     }
 
     @Test
+    @Tag("mysql")
     void aMovedUnitMovesWhatIsInIt() {
         block(BRAND, new Pack(UNIT, Packing.Contents.of((Goods.Loose) items(0, 9)), Details.none()));
         block(BRAND, new Ship(Goods.unit(UNIT), SHOP, Details.none()));
