@@ -30,6 +30,14 @@ public final class ChromiumFinder {
     private static final String SHORT_LIVED_PAGES = "--js-flags=--no-opt --no-maglev --no-flush-bytecode"
             + " --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256";
 
+    /**
+     * With RenderDocument, each navigation builds a new frame and compositor. This switch replaces Playwright's, so it repeats what Playwright needs.
+     */
+    private static final String REUSED_FRAMES = "--disable-features=RenderDocument,"
+            + "AvoidUnnecessaryBeforeUnloadCheckSync,BlockOriginHeaderModificationOnRedirect,"
+            + "BoundaryEventDispatchTracksNodeRemoval,DestroyProfileOnBrowserClose,DialMediaRouteProvider,"
+            + "HttpsUpgrades,MediaRouter,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning,Translate";
+
     /** Limit for texts that appear only after an entry became final; long, because the machine may be busy. */
     private static final double SAID_MILLIS = 60_000;
 
@@ -49,7 +57,7 @@ public final class ChromiumFinder {
         switches.addAll(List.of(more));
         // the full size measures pages, so it has the browser that people have
         if (!TestSize.isFull()) {
-            switches.add(SHORT_LIVED_PAGES);
+            switches.addAll(List.of(SHORT_LIVED_PAGES, REUSED_FRAMES));
         }
         if (DebianPackage.root()) {
             switches.add("--no-sandbox");
