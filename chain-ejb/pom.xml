@@ -40,7 +40,10 @@
             <id>real-nodes</id>
             <phase>${withoutChecks}integration-test</phase>
             <goals><goal>integration-test</goal></goals>
-            <configuration><excludedGroups>computing</excludedGroups></configuration>
+            <configuration>
+              <excludedGroups>computing</excludedGroups>
+              <argLine>${shortLived} -Xmx1g -Djava.awt.headless=true</argLine>
+            </configuration>
           </execution>
         </executions>
       </plugin>

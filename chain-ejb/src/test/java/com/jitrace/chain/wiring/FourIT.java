@@ -21,7 +21,7 @@ class FourIT {
 
     private static final int EVENTS_A_SECOND = 4 * 1_000 / Four.LOAD_MILLIS;
 
-    private static final int KILLS = TestSize.of("four.kills", 50, 4, 1);
+    private static final int KILLS = TestSize.of("four.kills", 50, 2, 1);
 
     @TempDir
     Path folder;

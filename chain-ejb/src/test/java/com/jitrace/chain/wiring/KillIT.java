@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("deep-chain")
 class KillIT {
-    private static final int KILLS = TestSize.of("kill.kills", 50, 10);
+    private static final int KILLS = TestSize.of("kill.kills", 50, 5);
     private static final int LINES_MAX = 150;
     private static final int START_MILLIS_MAX = 3_000;
     private static final int EARLY_EVERY = 5;

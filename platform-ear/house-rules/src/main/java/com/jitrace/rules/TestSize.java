@@ -16,9 +16,14 @@ public final class TestSize {
     /** All of them; in the middle size each n-th from a start that {@link TestSeed} chooses, so that other runs try the others. */
     public static <T> List<T> eachNthInTheMiddleSize(int n, List<T> all) {
         return IntStream.range(0, all.size())
-                .filter(index -> !SIZE.equals("middle") || (index + TestSeed.or(0)) % n == 0)
+                .filter(index -> isChosen(n, index))
                 .mapToObj(all::get)
                 .toList();
+    }
+
+    /** Whether {@link #eachNthInTheMiddleSize} takes the element with this index; for what is not known as a list. */
+    public static boolean isChosen(int n, int index) {
+        return !SIZE.equals("middle") || (index + TestSeed.or(0)) % n == 0;
     }
 
     /** For a test whose middle size is its small one. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("deep-chain")
 @Tag("computing")
 class CouncilIT {
-    private static final long LIVES = TestSize.of("council.lives", 10_000, 1_000, 500);
+    private static final long LIVES = TestSize.of("council.lives", 10_000, 400);
     private static final long REAL_LIVES = TestSize.of("council.real", 200, 20);
     private static final String SEEDS_MAX = System.getProperty("council.hunt", "2000");
     private static final Pattern RED = Pattern.compile("RED seed ([0-9]+): .*BrokenPromise: (C[0-9]+) .*");

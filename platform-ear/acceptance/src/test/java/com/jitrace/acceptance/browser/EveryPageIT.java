@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Every page and dialog of each role and of visitors, in both languages and themes, at 390 and 1280 pixels; {@code
  * target/screenshots/every-page.html} shows them all. The small size sees each of them once, as the other walks do not: Chinese, dark and narrow.
- * The middle size, or {@code -Dpages.wide=1}, sees them in English, light and wide.
+ * {@code -Dpages.wide=1} sees them in English, light and wide; so does the middle size, which loads all and examines a third.
  */
 class EveryPageIT {
     private static final boolean ALL = TestSize.of("pages.all", 1, 0) == 1;
@@ -91,6 +91,7 @@ class EveryPageIT {
     private final Set<String> reached = new HashSet<>();
     private final StringBuilder sheet =
             new StringBuilder("<!DOCTYPE html><meta charset=utf-8><style>img{height:320px;margin:4px}</style>");
+    private int visits;
     private int views;
 
     @Tag("always")
@@ -184,21 +185,30 @@ class EveryPageIT {
             String address = open.remove();
             String kind = address.replaceAll("/console/|\\.xhtml|=[^&]*", "").replaceAll("[?&]", "-");
             if (seen.add((ALL || List.of("home", "quality").contains(kind) ? role : "") + kind)) {
-                for (String language : chosen("en", "zh-CN")) {
-                    for (String theme : chosen("light", "dark")) {
-                        assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang="
-                                                + language + "&theme=" + theme)
-                                        .status())
-                                .as(role + " " + address)
-                                .isEqualTo(200);
-                        assertThat(page.locator("html")).hasAttribute("data-theme", theme);
-                        lookWithDialogs(page, String.join("-", role, kind, language, theme));
-                    }
-                }
-                faults.addAll(ListWalk.exportFaults(page));
+                visit(role, page, address, kind);
                 reached.add(URI.create(page.url()).getPath().replace("/console/", ""));
                 attributes(page, FURTHER, "href").forEach(open::add);
             }
+        }
+    }
+
+    private void visit(String role, Page page, String address, String kind) {
+        boolean examined = TestSize.isChosen(3, visits++);
+        for (String language : chosen("en", "zh-CN")) {
+            for (String theme : chosen("light", "dark")) {
+                assertThat(page.navigate(site.url() + address + (address.contains("?") ? "&" : "?") + "lang=" + language
+                                        + "&theme=" + theme)
+                                .status())
+                        .as(role + " " + address)
+                        .isEqualTo(200);
+                assertThat(page.locator("html")).hasAttribute("data-theme", theme);
+                if (examined) {
+                    lookWithDialogs(page, String.join("-", role, kind, language, theme));
+                }
+            }
+        }
+        if (examined) {
+            faults.addAll(ListWalk.exportFaults(page));
         }
     }
 

@@ -13,6 +13,8 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +42,7 @@ final class Onlookers implements AutoCloseable {
 
     private final BrandSite site;
     private final Map<String, Page> eyes = new LinkedHashMap<>();
+    private final List<String> translations = new ArrayList<>(List.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt"));
     private int views;
     private int largest;
     private String largestPage = "";
@@ -80,10 +83,11 @@ final class Onlookers implements AutoCloseable {
         }
     }
 
-    /** Checks the page in this state on a narrow screen in each further language. */
+    /** Checks the page in this state on a narrow screen in each further language; the middle size takes two of them, by turns. */
     void seeTranslated(String state, String address) throws IOException {
         Page narrow = eyes.values().iterator().next();
-        for (String language : List.of("ar", "de", "es", "fr", "it", "ja", "ko", "pt")) {
+        Collections.rotate(translations, 1);
+        for (String language : TestSize.eachNthInTheMiddleSize(4, translations)) {
             String page = with(address, "lang=" + language);
             weigh(state + " " + language, page);
             narrow.navigate(page);

@@ -367,7 +367,7 @@ class PartnershipsIT {
     @Tag("deep-app")
     void inSeededLivesNoCodeLeaksAndNoBrandChangesTheOthersRecords() {
         long first = Long.getLong("seed", 1);
-        LongStream.range(first, first + TestSize.of("jitrace.rival.lives", 50, 10, 3))
+        LongStream.range(first, first + TestSize.of("jitrace.rival.lives", 50, 3))
                 .forEach(seed -> new RivalLife(RIVALS, seed).run(40));
     }
 

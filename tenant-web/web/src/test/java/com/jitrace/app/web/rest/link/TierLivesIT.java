@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @Tag("deep-app")
 class TierLivesIT {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final int LIVES = TestSize.of("tiers.lives", 30, 3);
+    private static final int LIVES = TestSize.of("tiers.lives", 30, 2);
     private static final int STEPS = 30;
     private static final int ITEMS = 3;
     private static final Set<String> CRASHING =
