@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 @Tag("always")
 class GateLivesIT {
     private static final long SEED = TestSeed.or(22);
-    private static final int PARTS = TestSize.of("lives.parts", 1_000, 500, 200);
+    private static final int PARTS = TestSize.of("lives.parts", 1_000, 500);
     private static final int LOOSE = PARTS / 5 * 4;
     private static final int IN_A_CASE = 5;
     private static final int ROUNDS = 3;
