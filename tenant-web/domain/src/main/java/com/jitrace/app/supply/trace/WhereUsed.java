@@ -154,7 +154,7 @@ public class WhereUsed {
                     .fittings(ref, span)
                     .forEach(
                             fitted -> itemsOf.apply(fitted.party()).addAmong(ref, bits, fitted.first(), fitted.last()));
-            model.standings(session, ref, span.first(), span.last(), (first, last, status, custodian, addressee) -> {
+            model.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
                 if (status.equals(ItemState.SOLD)) {
                     sold.addAmong(ref, bits, first, last);
                 } else if (status.equals(ItemState.RELEASED)) {
@@ -189,8 +189,7 @@ public class WhereUsed {
         level.byRef.forEach((ref, bits) -> batchOwners
                 .owner(ref)
                 .ifPresent(owner -> databases.of(owner, session -> {
-                    Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);
-                    new Genealogy(session).insideNow(ref, span, (first, last, parentRef, parentIndex) -> {
+                    new Genealogy(session).insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
                         int hit = bits.nextSetBit(first);
                         if (hit >= 0 && hit <= last) {
                             above.add(parentRef, parentIndex, parentIndex);
@@ -212,7 +211,7 @@ public class WhereUsed {
             long[] told = {0};
             found.items().byRef.forEach((ref, bits) -> {
                 int end = bits.length() - 1;
-                model.standings(session, ref, bits.nextSetBit(0), end, (first, last, status, custodian, addressee) -> {
+                model.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
                     int hit = bits.nextSetBit(first);
                     if (hit < 0 || hit > last || status.isEmpty()) {
                         return;

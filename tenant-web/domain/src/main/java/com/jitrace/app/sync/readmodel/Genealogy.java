@@ -2,8 +2,6 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -78,23 +76,21 @@ public record Genealogy(Session session) {
         void is(int first, int last, String parentRef, int parentIndex);
     }
 
-    /** Reads every item that now contains some of these parts, row by row without building entities: for sums over many rows. */
-    public void insideNow(String ref, Run.Span parts, Bond bond) {
-        lastBefore(ref, parts.first())
-                .ifPresent(use -> bond.is(use.parts().first(), use.parts().last(), use.parentRef(), use.parentIndex()));
-        session.doWork(connection -> {
-            try (PreparedStatement query = connection.prepareStatement(
-                    "SELECT part_first, part_last, parent_ref, parent_index FROM rm_part WHERE part_ref = ?"
-                            + " AND out_leaf = 0 AND part_first BETWEEN ? AND ?")) {
-                query.setString(1, ref);
-                query.setInt(2, parts.first());
-                query.setInt(3, parts.last());
-                try (ResultSet rows = query.executeQuery()) {
-                    while (rows.next()) {
-                        bond.is(rows.getInt(1), rows.getInt(2), rows.getString(3), rows.getInt(4));
-                    }
-                }
-            }
+    /** Reads the items that now contain one of these parts, or a range of parts near them; without entities, for sums over many rows. */
+    public void insideNow(String ref, BitSet parts, Bond bond) {
+        Sql query = Sql.of(
+                """
+                SELECT part_first, part_last, parent_ref, parent_index FROM rm_part FORCE INDEX (rm_part_inside)
+                WHERE part_ref = ? AND out_leaf = 0 AND ? AND part_first < ? AND part_first >= COALESCE(
+                  (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""",
+                ref,
+                ItemMask.mayOverlap("part_first", "part_last", parts),
+                parts.length(),
+                ref,
+                parts.nextSetBit(0));
+        query.stream(session, row -> {
+            bond.is(row.getInt(1), row.getInt(2), row.getString(3), row.getInt(4));
+            return true;
         });
     }
 
@@ -247,10 +243,8 @@ public record Genealogy(Session session) {
 
     /** The holders of a lot's pieces; at most {@code rowsMax} rows. */
     public List<CountedStock> stockOf(String lot, int rowsMax) {
-        return session.createQuery("from CountedStock s where s.id.lot = :lot order by s.id.holder", CountedStock.class)
-                .setParameter("lot", lot)
-                .setMaxResults(rowsMax)
-                .list();
+        return Sql.of("SELECT holder, qty FROM rm_stock WHERE lot = ? ORDER BY holder LIMIT ?", lot, rowsMax)
+                .list(session, row -> new CountedStock(new CountedStock.Id(lot, row.getString(1)), row.getLong(2)));
     }
 
     /** The entries that moved a lot's counted pieces, in the order of the log; at most {@code rowsMax} rows. */

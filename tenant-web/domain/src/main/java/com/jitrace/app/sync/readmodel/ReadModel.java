@@ -7,8 +7,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.LockModeType;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,30 +106,19 @@ public class ReadModel {
         void is(int first, int last, String status, String custodian, String addressee);
     }
 
-    /** Reads the runs of a batch that overlap first…last row by row, without building entities: for sums over many runs. */
-    public void standings(Session session, String ref, int first, int last, Standing standing) {
-        int before = runs(session, ref, first, first).stream()
-                .findFirst()
-                .map(Run::first)
-                .orElse(first);
-        session.doWork(connection -> {
-            try (PreparedStatement query = connection.prepareStatement(
-                    "SELECT first_index, last_index, status, custodian, addressee FROM rm_run"
-                            + " WHERE ref = ? AND first_index BETWEEN ? AND ?")) {
-                query.setString(1, ref);
-                query.setInt(2, before);
-                query.setInt(3, last);
-                try (ResultSet rows = query.executeQuery()) {
-                    while (rows.next()) {
-                        standing.is(
-                                rows.getInt(1),
-                                rows.getInt(2),
-                                rows.getString(3),
-                                rows.getString(4),
-                                rows.getString(5));
-                    }
-                }
-            }
+    /** Reads the runs that have one of these items, and longer runs near them; without entities, for sums over many runs. */
+    public void standings(Session session, String ref, BitSet items, Standing standing) {
+        Sql query = Sql.of(
+                """
+                SELECT first_index, last_index, status, custodian, addressee FROM rm_run FORCE INDEX (PRIMARY)
+                WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
+                ref,
+                RunTable.READ_MODEL.startUpTo(ref, items.nextSetBit(0)),
+                items.length() - 1,
+                ItemMask.mayOverlap("first_index", "last_index", items));
+        query.stream(session, row -> {
+            standing.is(row.getInt(1), row.getInt(2), row.getString(3), row.getString(4), row.getString(5));
+            return true;
         });
     }
 

@@ -161,13 +161,8 @@ public enum RunTable {
 
     /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
     private List<?> starts(Session session, String ref, List<Run.Span> spans) {
-        List<Sql> subqueries = spans.stream()
-                .map(span -> Sql.of(
-                        "COALESCE((SELECT MAX(b.first_index) FROM " + table
-                                + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
-                        ref,
-                        span.first()))
-                .toList();
+        List<Sql> subqueries =
+                spans.stream().map(span -> startUpTo(ref, span.first())).toList();
         if (spans.size() == 1) {
             return subqueries;
         }
@@ -180,6 +175,14 @@ public enum RunTable {
                     return starts;
                 })
                 .getFirst();
+    }
+
+    /** Where the last run begins that does not begin after this item; 0 if there is none. */
+    Sql startUpTo(String ref, int index) {
+        return Sql.of(
+                "COALESCE((SELECT MAX(b.first_index) FROM " + table + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
+                ref,
+                index);
     }
 
     /** Stores runs, each in place of the one that begins with the same item. */

@@ -61,6 +61,12 @@ class MillionPartsIT {
             });
             return true;
         });
+        // Hibernate's first query loads its parser, which a server has done at its start
+        long relations = DATABASES.of(
+                MAKER,
+                session -> session.createQuery("select count(*) from PartUse", Long.class)
+                        .getSingleResult());
+        assertThat(relations).isEqualTo(RELATIONS);
     }
 
     /** Part i of a lot is in assembly (i * 11 + lot), which scatters the parts of a lot over the assemblies and the table. */
@@ -131,11 +137,6 @@ class MillionPartsIT {
 
     @Test
     void aLotIsFollowedIntoEveryItemOnBothLevels() {
-        long relations = DATABASES.of(
-                MAKER,
-                session -> session.createQuery("select count(*) from PartUse", Long.class)
-                        .getSingleResult());
-        assertThat(relations).isEqualTo(RELATIONS);
         followALot();
     }
 
@@ -159,7 +160,7 @@ class MillionPartsIT {
     @Tag("benchmark")
     void theFirstPageOfAWalkIsReadInTime() {
         measure("forward from a lot", 7, MillionPartsIT::walkForward);
-        measure("back from a finished item", 7, MillionPartsIT::walkBack);
+        measure("back from a finished item", 3, MillionPartsIT::walkBack);
     }
 
     private static void followALot() {
