@@ -31,7 +31,7 @@ class GoodsUnderLoadIT {
 
     @BeforeAll
     static void startWithTheFullCompiler() throws IOException {
-        site = DemoSite.open("goods-under-load", Map.of("JITRACE_JVM_OPTIONS", ""));
+        site = DemoSite.open("goods-under-load", Map.of("JITRACE_JVM_OPTIONS", Running.MEASURED));
         trade = new Trade(site, DemoSite.DISTRIBUTOR);
     }
 

@@ -21,6 +21,9 @@ public final class Running {
     public static final String SHORT_LIVED =
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m -Djitrace.public.wait.millis=60000";
 
+    /** The JVM as in production. The examples of the demo's packs would be made beside the measurement. */
+    public static final String MEASURED = "-Djitrace.demo.packs=false";
+
     private static final Map<String, String> DEMO = Map.of("JITRACE_DEMO", "true");
 
     /** Settings that a copy of the demo's data can be started with. */

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import com.jitrace.acceptance.DemoSite;
+import com.jitrace.acceptance.Running;
 import com.jitrace.rules.ReferenceWork;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
@@ -102,7 +103,7 @@ class LargeBrandIT {
 
     @Test
     void everyListAnswersInTimeAndNoListOfTheInterfaceIsCutInSilence() throws IOException, SQLException {
-        try (DemoSite site = DemoSite.open("large", Map.of("JITRACE_JVM_OPTIONS", ""));
+        try (DemoSite site = DemoSite.open("large", Map.of("JITRACE_JVM_OPTIONS", Running.MEASURED));
                 Playwright playwright = Playwright.create();
                 Browser browser = ChromiumFinder.launch(playwright)) {
             OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));

@@ -3,6 +3,7 @@ package com.jitrace.acceptance.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.acceptance.DemoSite;
+import com.jitrace.acceptance.Running;
 import com.jitrace.rules.ReferenceWork;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
@@ -39,7 +40,7 @@ class TreePageIT {
 
     @BeforeAll
     static void start() throws Exception {
-        site = DemoSite.open("tree", Map.of("JITRACE_JVM_OPTIONS", "")); // default JVM options, as in production
+        site = DemoSite.open("tree", Map.of("JITRACE_JVM_OPTIONS", Running.MEASURED));
         playwright = Playwright.create();
         browser = ChromiumFinder.launch(playwright);
         OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
