@@ -56,7 +56,7 @@ class MillionChecksIT {
 
     /** Checked items are counted exactly, each once, so the time grows with the period. */
     @ParameterizedTest
-    @CsvSource({"30, 10", "90, 24", "365, 60"})
+    @CsvSource({"30, 7.5", "90, 13", "365, 36"})
     void thePageChannelsIsReadInTime(int days, double timesMax) {
         ChannelFilter filter = new ChannelFilter(days, "", "", "");
         measure("channels, " + days + " days", timesMax, () -> readChannels(filter));
@@ -66,11 +66,11 @@ class MillionChecksIT {
     void itsFiltersAreReadInTime() {
         measure(
                 "channels, a product's year",
-                17,
+                9,
                 () -> readChannels(new ChannelFilter(365, YearOfChecks.id(7), "", "")));
         measure(
                 "channels, a partner's year",
-                17,
+                7,
                 () -> readChannels(new ChannelFilter(365, "", YearOfChecks.id(9), "")));
     }
 
@@ -92,13 +92,13 @@ class MillionChecksIT {
 
     @Test
     void alertsAreReadInTime() {
-        measure("alerts of the overview", 0.4, () -> {
+        measure("alerts of the overview", 0.3, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
         });
         AlertFilter searched = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
-        measure("page 90 of a search in the alerts", 1, () -> {
+        measure("page 90 of a search in the alerts", 0.5, () -> {
             assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
             assertThat(alerts.page(searched, ListQuery.page(90)).rows()).isNotEmpty();
@@ -108,7 +108,7 @@ class MillionChecksIT {
     @Test
     void aDryRunEndsInTime() {
         ChoosingThresholds choosing = APPLICATION.the(ChoosingThresholds.class);
-        measure("dry run", 110, () -> {
+        measure("dry run", 95, () -> {
             ThresholdDryRun run = choosing.dryRun(Thresholds.DEFAULT);
             assertThat(run.checkedItems()).isGreaterThan(CHECKS / 2);
             assertThat(run.alerts()).isPositive();
@@ -131,7 +131,7 @@ class MillionChecksIT {
             assertThat(score.level()).isEqualTo(Level.RED);
         }
         long nanos = (threads.getCurrentThreadCpuTime() - begin) / CHECKS;
-        ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.025);
+        ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.01);
     }
 
     private static void measure(String what, double timesMax, Runnable work) {

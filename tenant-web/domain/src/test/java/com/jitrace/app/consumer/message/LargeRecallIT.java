@@ -75,8 +75,8 @@ class LargeRecallIT {
             }
             assertThat(messages.reach()).isEqualTo(new RecallReach(OWNERS, OWNERS, 0, 0, 0));
             assertThat(messages.service().connections()).isLessThan(OWNERS / 4);
-            ReferenceWork.atMost("the verdicts", (double) verdicts.toMillis(), 33);
-            ReferenceWork.atMost("the messages", (double) sent.toMillis(), 600);
+            ReferenceWork.atMost("the verdicts", (double) verdicts.toMillis(), 25);
+            ReferenceWork.atMost("the messages", (double) sent.toMillis(), 420);
         }
     }
 

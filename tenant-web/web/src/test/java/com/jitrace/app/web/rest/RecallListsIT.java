@@ -118,7 +118,7 @@ class RecallListsIT {
         System.out.printf(
                 "recall list: %d items in %d bytes, made in %.1f s%n", count, bytes, (System.nanoTime() - begun) / 1e9);
         if (TestSize.isFull()) {
-            ReferenceWork.atMost("the recall list", (System.nanoTime() - begun) / 1e6, 50);
+            ReferenceWork.atMost("the recall list", (System.nanoTime() - begun) / 1e6, 8);
         }
         assertThat(bytes * 8).isLessThan(count * 27);
         assertThat(stopped(wine)).isEqualTo(wine.codes().subList(0, count));

@@ -43,8 +43,8 @@ class LabelsBenchmarkIT {
                 .expect(200)
                 .object()
                 .getString("id");
-        measure(brand, Body.of("batch", ref).and("design", design), "ZPL", CODES, 1_400);
-        measure(brand, Body.of("batch", ref).and("design", design), "PDF", CODES / 10, 2_500);
+        measure(brand, Body.of("batch", ref).and("design", design), "ZPL", CODES, 540);
+        measure(brand, Body.of("batch", ref).and("design", design), "PDF", CODES / 10, 1_000);
     }
 
     private static void measure(TestBrand brand, Body request, String format, int count, double timesMax)

@@ -52,7 +52,7 @@ class LargeTiersIT {
 
         assertThat(atBikes.getJsonObject("reach").getInt("finished")).isEqualTo(ITEMS);
         assertThat(lines.getLast().held().size()).isEqualTo(ITEMS);
-        ReferenceWork.atMost("a lot in " + ITEMS + " products traced and held", millis, 60);
+        ReferenceWork.atMost("a lot in " + ITEMS + " products traced and held", millis, 35);
     }
 
     /** Neighbouring parts go into items far apart. */
