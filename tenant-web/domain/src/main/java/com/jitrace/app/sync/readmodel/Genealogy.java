@@ -84,7 +84,7 @@ public record Genealogy(Session session) {
                 WHERE part_ref = ? AND out_leaf = 0 AND ? AND part_first < ? AND part_first >= COALESCE(
                   (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""",
                 ref,
-                ItemMask.mayOverlap("part_first", "part_last", parts),
+                RunTable.mayOverlap("part_first", "part_last", parts),
                 parts.length(),
                 ref,
                 parts.nextSetBit(0));

@@ -115,7 +115,7 @@ public class ReadModel {
                 ref,
                 RunTable.READ_MODEL.startUpTo(ref, items.nextSetBit(0)),
                 items.length() - 1,
-                ItemMask.mayOverlap("first_index", "last_index", items));
+                RunTable.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
             standing.is(row.getInt(1), row.getInt(2), row.getString(3), row.getString(4), row.getString(5));
             return true;

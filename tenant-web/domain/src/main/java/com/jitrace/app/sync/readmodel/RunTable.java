@@ -6,6 +6,7 @@ import com.jitrace.app.sync.runstart.RunStarts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +184,26 @@ public enum RunTable {
                 "COALESCE((SELECT MAX(b.first_index) FROM " + table + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
                 ref,
                 index);
+    }
+
+    /**
+     * The condition that a row is about one of these items, or about a range, which the caller must compare itself. It lets the database
+     * skip the rows between scattered items, which is much cheaper than sending them.
+     *
+     * @param items indices in a batch, at least one
+     */
+    static Sql mayOverlap(String firstColumn, String lastColumn, BitSet items) {
+        int lowest = items.nextSetBit(0);
+        Sql first = Sql.of(firstColumn);
+        Sql bit = Sql.of("(? - ?)", first, lowest);
+        return Sql.of(
+                "(? > ? OR ? >= 0 AND (ASCII(SUBSTRING(?, (? >> 3) + 1, 1)) >> (? & 7)) & 1)",
+                Sql.of(lastColumn),
+                first,
+                bit,
+                items.get(lowest, items.length()).toByteArray(),
+                bit,
+                bit);
     }
 
     /** Stores runs, each in place of the one that begins with the same item. */
