@@ -73,7 +73,7 @@ public class Catalogue {
     }
 
     public Optional<Product> find(OrganisationId brand, String id) {
-        return databases.of(brand, session -> find(session, id));
+        return databases.read(brand, session -> find(session, id));
     }
 
     public Optional<Product> find(Session session, String id) {

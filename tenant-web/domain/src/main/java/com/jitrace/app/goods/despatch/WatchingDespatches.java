@@ -21,6 +21,8 @@ class WatchingDespatches implements Subscriber {
     /** Named by its type, because the package of deliveries uses this one. */
     private static final String REPORT_CHANGED = "delivery.report-changed";
 
+    private static final String CORRECTION = "entry.correct";
+
     /** A shipment can be taken back for three days. */
     private static final Duration CORRECTED_WITHIN = Duration.ofDays(4);
 
@@ -45,7 +47,7 @@ class WatchingDespatches implements Subscriber {
         return Set.of(
                 "entry.ship",
                 "entry.receive",
-                "entry.correct",
+                CORRECTION,
                 "entry.cancel",
                 "entry.destroy",
                 SubmissionRefused.TYPE,
@@ -53,7 +55,15 @@ class WatchingDespatches implements Subscriber {
     }
 
     @Override
+    public boolean mayRepeatLater(StoredEvent event) {
+        return true;
+    }
+
+    @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
+        if (!event.type().equals(CORRECTION) && !databases.read(organisation, WatchingDespatches::isAnyUnsettled)) {
+            return Result.DONE;
+        }
         return databases.of(organisation, session -> {
             String cause = "event " + event.number();
             publish(session, nameDecidedEntries(session), cause);
@@ -70,6 +80,13 @@ class WatchingDespatches implements Subscriber {
             }
             return Result.DONE;
         });
+    }
+
+    private static boolean isAnyUnsettled(Session session) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM despatch_entry WHERE entry IS NULL) OR EXISTS (SELECT 1 FROM despatch WHERE differs = TRUE)")
+                        .number(session)
+                == 1;
     }
 
     /** Returns their despatches. */

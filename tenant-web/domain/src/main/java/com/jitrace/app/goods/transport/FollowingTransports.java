@@ -58,6 +58,11 @@ class FollowingTransports implements Subscriber {
     }
 
     @Override
+    public boolean mayRepeatLater(StoredEvent event) {
+        return true;
+    }
+
+    @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         List<String> touched = event.type().equals(TransportChanged.TYPE)
                 ? List.of(event.as(TransportChanged.class).transport())

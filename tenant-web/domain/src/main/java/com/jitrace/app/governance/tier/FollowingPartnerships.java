@@ -54,6 +54,11 @@ class FollowingPartnerships implements Subscriber {
     }
 
     @Override
+    public boolean mayRepeatLater(StoredEvent event) {
+        return !event.type().equals(AUTHORISE);
+    }
+
+    @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         EntryCertified entry = event.as(EntryCertified.class);
         organisations

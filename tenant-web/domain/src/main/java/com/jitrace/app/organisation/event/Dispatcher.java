@@ -94,11 +94,20 @@ class Dispatcher implements BackgroundWork, Chore {
         OrganisationId organisation = turn.organisation();
         List<Subscription.Due> next = databases.of(
                 organisation, session -> subscription(session, subscriber).take());
-        for (int count = 0; !next.isEmpty() && count < EVENTS_PER_TURN_MAX && (count == 0 || turn.hasTime()); count++) {
+        boolean goesOn = true;
+        for (int count = 1; !next.isEmpty() && goesOn; count++) {
             List<Subscription.Due> due = next;
             Subscriber.Result result = handle(turn, subscriber, due.getFirst());
-            next = databases.of(
-                    organisation, session -> subscription(session, subscriber).handled(due, result));
+            goesOn = count < EVENTS_PER_TURN_MAX && turn.hasTime();
+            boolean storedWithNext = goesOn
+                    && due.size() > 1
+                    && result == Subscriber.Result.DONE
+                    && subscriber.mayRepeatLater(due.getFirst().event());
+            next = storedWithNext
+                    ? due.subList(1, due.size())
+                    : databases.of(
+                            organisation,
+                            session -> subscription(session, subscriber).handled(due, result));
         }
         return !next.isEmpty();
     }

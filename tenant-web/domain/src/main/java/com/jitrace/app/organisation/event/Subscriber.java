@@ -18,6 +18,11 @@ public interface Subscriber {
 
     Set<String> types();
 
+    /** Whether a crash may bring this event again after later ones. The cursor is then stored once for many, which suits frequent events. */
+    default boolean mayRepeatLater(StoredEvent event) {
+        return false;
+    }
+
     /** Called outside any transaction and without a user. An exception is logged and counts as {@link Result#TRY_LATER}. */
     Result handle(OrganisationId organisation, StoredEvent event);
 }

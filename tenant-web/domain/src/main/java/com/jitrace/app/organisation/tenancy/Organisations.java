@@ -42,6 +42,9 @@ public class Organisations {
     private final Cache<Acting, Party> knownParties =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
+    private final Cache<String, Party> partiesById =
+            Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
+
     @Inject
     Organisations(Databases databases, CreatingDatabases creating, Clock clock, RandomGenerator random) {
         this.databases = databases;
@@ -193,7 +196,7 @@ public class Organisations {
     }
 
     public List<Party> parties(OrganisationId organisation) {
-        return databases.control(session -> session.createQuery(
+        return databases.readControl(session -> session.createQuery(
                         "from Party p where p.organisationId = :organisation order by p.id", Party.class)
                 .setParameter("organisation", organisation.value())
                 .list());
@@ -209,7 +212,10 @@ public class Organisations {
     }
 
     public Optional<Party> partyById(String id) {
-        return databases.control(session -> Optional.ofNullable(session.find(Party.class, id)));
+        Optional<Party> found = Optional.ofNullable(partiesById.getIfPresent(id))
+                .or(() -> databases.readControl(session -> Optional.ofNullable(session.find(Party.class, id))));
+        found.ifPresent(party -> partiesById.put(id, party));
+        return found;
     }
 
     public List<Organisation> all() {

@@ -45,6 +45,11 @@ class ReturnedSupplies implements Subscriber {
     }
 
     @Override
+    public boolean mayRepeatLater(StoredEvent event) {
+        return true;
+    }
+
+    @Override
     public Result handle(OrganisationId sender, StoredEvent event) {
         EntryCertified entry = event.as(EntryCertified.class);
         if (databases

@@ -21,6 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("mysql")
 public class DispatcherTest {
@@ -35,6 +38,7 @@ public class DispatcherTest {
     private final EventLog log = APPLICATION.the(EventLog.class);
     private final String type = "test." + UUID.randomUUID();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
+    private boolean repeatsSeveral;
 
     @Test
     void anEventIsDeliveredOnceAndNotAfterARollback() {
@@ -89,6 +93,25 @@ public class DispatcherTest {
         assertThat(delivered).containsExactly("bad", "good", "bad", "bad");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, c", "true, b c"})
+    void afterACrashSeveralEventsComeAgainOnlyIfTheSubscriberAgrees(boolean agrees, String again) {
+        repeatsSeveral = agrees;
+        publish("later", "b", "c");
+        assertThatThrownBy(() -> deliver("1", event -> switch (event.key()) {
+                    case "later" -> Subscriber.Result.TRY_LATER;
+                    case "c" -> throw new VerifyError("the node is gone");
+                    default -> Subscriber.Result.DONE;
+                }))
+                .hasMessage("the node is gone");
+        delivered.clear();
+
+        APPLICATION.clock().move(Subscription.BACKOFF.shortest());
+        deliver("1", event -> Subscriber.Result.DONE);
+
+        assertThat(String.join(" ", delivered)).isEqualTo(again + " later");
+    }
+
     @Test
     void anotherNodeTakesOverWhenTheLeaseOfACrashedOneEnds() {
         publish("a");
@@ -131,8 +154,10 @@ public class DispatcherTest {
                         "webhook-notifications");
     }
 
-    @Test
-    void aTurnEndsWhenItsBudgetIsUsedUp() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTurnEndsWhenItsBudgetIsUsedUpAndTheNextGoesOnThere(boolean agrees) {
+        repeatsSeveral = agrees;
         publish("a", "b", "c");
 
         deliver("1", event -> {
@@ -141,6 +166,9 @@ public class DispatcherTest {
         });
 
         assertThat(delivered).containsExactly("a", "b");
+
+        deliver("1", event -> Subscriber.Result.DONE);
+        assertThat(delivered).containsExactly("a", "b", "c");
     }
 
     @Test
@@ -177,14 +205,20 @@ public class DispatcherTest {
                         new WebNode(node.repeat(32)),
                         APPLICATION.clock(),
                         APPLICATION.the(WorkRunner.class))
-                .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, delivered, handling));
+                .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, repeatsSeveral, delivered, handling));
     }
 
-    private record Recorder(String name, List<String> delivered, Function<StoredEvent, Result> handling)
+    private record Recorder(
+            String name, boolean repeatsSeveral, List<String> delivered, Function<StoredEvent, Result> handling)
             implements Subscriber {
         @Override
         public Set<String> types() {
             return Set.of(name);
+        }
+
+        @Override
+        public boolean mayRepeatLater(StoredEvent event) {
+            return repeatsSeveral;
         }
 
         @Override
