@@ -180,6 +180,10 @@ public final class TestApplication {
         }
     }
 
+    public DatabaseWork workSoFar() {
+        return database.workSoFar();
+    }
+
     /** Runs work and returns what it cost the database. No other thread may use the application meanwhile. */
     public DatabaseWork count(Runnable work) {
         DatabaseWork before = database.workSoFar();

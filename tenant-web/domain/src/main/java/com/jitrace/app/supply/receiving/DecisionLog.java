@@ -89,13 +89,7 @@ class DecisionLog {
         long row = 0;
         if (entry.arrival().isPresent()
                 && !isObserved(session, verdict, entry.arrival().get())) {
-            row = outbox.add(
-                    session,
-                    who.organisation(),
-                    brandParty,
-                    subject(entry),
-                    who,
-                    statements(entry, brandParty, details));
+            row = outbox.addUnhurried(session, brandParty, subject(entry), who, statements(entry, brandParty, details));
         }
         GateScan scan = new GateScan(verdict, doc, row);
         session.persist(scan);

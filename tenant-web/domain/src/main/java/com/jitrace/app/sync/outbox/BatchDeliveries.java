@@ -1,17 +1,11 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.chain.entry.Details;
-import com.jitrace.chain.entry.Entry;
-import com.jitrace.chain.entry.Event;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.app.sync.outbox.Parcels.Parcel;
 import com.jitrace.chain.entry.Ship;
-import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -20,12 +14,10 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Brings other organisations what a batch refers to, before it is submitted: the openings of its commitments, and each {@link PreSubmitDelivery}. */
 @ApplicationScoped
@@ -39,9 +31,6 @@ class BatchDeliveries {
 
     /** It is no longer open, or no more batches can be parked. */
     record Blocked() implements Readiness {}
-
-    private record Parcel(
-            SignedBatch batch, List<Statement> statements, OrganisationId tenant, List<Opening> openings) {}
 
     private final Map<OrganisationId, ParkedBatches> outboxes = new ConcurrentHashMap<>();
     private final Databases databases;
@@ -76,13 +65,15 @@ class BatchDeliveries {
         return outboxes.computeIfAbsent(from, first -> new ParkedBatches());
     }
 
+    Parcels parcels(OrganisationId from, List<OpenRows.Head> open) {
+        return new Parcels(databases, clock, from, open);
+    }
+
     /** Repeatable. Call it for the batches of an outbox in their order. */
-    Readiness deliver(OrganisationId from, OpenRows.Head head) {
-        Optional<Parcel> found = databases.read(
-                from,
-                session ->
-                        new OpenRows(session).bytes(head).map(batch -> parcel(session, from, head.partyId(), batch)));
-        return found.map(parcel -> deliverOrPark(from, head, parcel)).orElseGet(Blocked::new);
+    Readiness deliver(OrganisationId from, OpenRows.Head head, Parcels parcels) {
+        return parcels.take(head)
+                .map(parcel -> deliverOrPark(from, head, parcel))
+                .orElseGet(Blocked::new);
     }
 
     private Readiness deliverOrPark(OrganisationId from, OpenRows.Head head, Parcel parcel) {
@@ -119,32 +110,5 @@ class BatchDeliveries {
             });
         }
         enclosures.forEach(enclosure -> enclosure.deliver(from, parcel.tenant(), parcel.statements()));
-    }
-
-    private static Parcel parcel(Session session, OrganisationId from, String party, SignedBatch batch) {
-        List<Statement> statements = batch.entries().stream()
-                .map(entry -> Entry.parse(entry).statement())
-                .toList();
-        OrganisationId tenant =
-                new OrganisationId(session.find(PartyKey.class, party).tenantId());
-        return new Parcel(
-                batch, statements, tenant, tenant.equals(from) ? List.of() : forTheBrand(session, statements));
-    }
-
-    /** The places, and the values for its packs. Other documents, such as the records of parts, have their own addressees. */
-    private static List<Opening> forTheBrand(Session session, List<Statement> statements) {
-        List<Details> details = statements.stream()
-                .flatMap(statement -> statement instanceof Event event ? Stream.of(event.details()) : Stream.empty())
-                .toList();
-        List<String> places = details.stream()
-                .flatMap(one -> one.place().flatMap(Place::open).stream())
-                .toList();
-        List<String> documents =
-                details.stream().flatMap(one -> one.doc().stream()).toList();
-        return Stream.concat(
-                        Opening.read(session, places).stream(),
-                        Opening.read(session, documents).stream()
-                                .filter(opening -> StepDocument.of(opening).isPresent()))
-                .toList();
     }
 }

@@ -8,21 +8,32 @@ import java.time.Duration;
  *
  * @param roundAt by {@link System#nanoTime}
  */
-record Gathering(long roundAt, int decisions) {
-    private static final Duration PAUSE_MIN = Duration.ofMillis(50);
-    private static final Duration PAUSE_PER_DECISION = Duration.ofMillis(25);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(300);
+record Gathering(long roundAt, int decisions, boolean begun) {
+    /** How long a decision may wait for others. */
+    record WaitLimits(Duration perDecision, Duration min, Duration max) {
+        static final WaitLimits USUAL =
+                new WaitLimits(Duration.ofMillis(25), Duration.ofMillis(50), Duration.ofMillis(300));
+        static final WaitLimits UNHURRIED =
+                new WaitLimits(Duration.ofMillis(250), Duration.ZERO, Duration.ofSeconds(1));
+    }
 
     /** The first decision after a quiet time does not wait. */
     static Gathering first(long now) {
-        return new Gathering(now, 1);
+        return new Gathering(now, 1, false);
     }
 
-    Gathering withDecisionAt(long now) {
-        if (roundAt - now > 0) {
-            return new Gathering(roundAt, decisions + 1);
+    /** Later decisions wait for the next round. */
+    Gathering begin() {
+        return new Gathering(roundAt, decisions, true);
+    }
+
+    Gathering withDecisionAt(long now, WaitLimits limits) {
+        long longest = limits.max().toNanos();
+        if (!begun) {
+            return new Gathering(now + Math.min(roundAt - now, longest), decisions + 1, false);
         }
-        long pause = Math.clamp(decisions * PAUSE_PER_DECISION.toNanos(), PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos());
-        return new Gathering(now + Math.max(0, roundAt + pause - now), 1);
+        long pause = Math.clamp(
+                decisions * limits.perDecision().toNanos(), limits.min().toNanos(), longest);
+        return new Gathering(now + Math.max(0, roundAt + pause - now), 1, false);
     }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.hibernate.Session;
@@ -141,15 +140,21 @@ record OpenRows(Session session) {
         return ids(batchIds).size();
     }
 
-    /** Empty when the batch is no longer open. */
-    Optional<SignedBatch> bytes(Head head) {
+    /** The first of these batches, and the others up to this size; only those that are still open. */
+    List<SignedBatch> bytes(List<Head> batches, int bytesOfOthersMax) {
         return Sql.of(
-                        "SELECT signed_batch FROM outbox WHERE id = ? AND batch_id = ? AND " + IS_OPEN,
-                        head.id(),
-                        head.batchId())
-                .list(session, row -> BatchBytes.read(row.getBytes(1)))
-                .stream()
-                .findFirst();
+                        "SELECT signed_batch FROM outbox FORCE INDEX (PRIMARY) WHERE ? AND (id = ? OR LENGTH(signed_batch) <= ?)",
+                        stillOpen(batches),
+                        batches.getFirst().id(),
+                        bytesOfOthersMax)
+                .list(session, row -> BatchBytes.read(row.getBytes(1)));
+    }
+
+    private static Sql stillOpen(List<Head> batches) {
+        return Sql.of(
+                "id IN (?) AND batch_id IN (?) AND " + IS_OPEN,
+                batches.stream().map(Head::id).toList(),
+                batches.stream().map(Head::batchId).toList());
     }
 
     void signed(List<Decision> decisions, SignedBatch batch, long notAfter, long now) {
@@ -179,14 +184,12 @@ record OpenRows(Session session) {
                 now);
     }
 
-    /** Only the first row is marked, because only it is asked. */
-    void submitted(Head batch, long now) {
+    /** Only the first row of each is marked, because only it is asked. */
+    void submitted(List<Head> batches, long now) {
         Sql.of(
-                        "UPDATE outbox FORCE INDEX (PRIMARY) SET state = 'SUBMITTED', changed_at = ? WHERE id = ? AND batch_id = ? AND "
-                                + IS_OPEN,
+                        "UPDATE outbox FORCE INDEX (PRIMARY) SET state = 'SUBMITTED', changed_at = ? WHERE ?",
                         now,
-                        batch.id(),
-                        batch.batchId())
+                        stillOpen(batches))
                 .execute(session);
     }
 

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import com.jitrace.app.sync.outbox.Gathering.WaitLimits;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Pack;
@@ -52,7 +53,7 @@ public class Outbox {
     private final CurrentUser user;
     private final ChainAvailability chainAvailability;
     private final QueryCache cache;
-    private final BlockingQueue<OrganisationId> changed = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Change> changed = new LinkedBlockingQueue<>();
 
     @Inject
     Outbox(Databases databases, Clock clock, CurrentUser user, ChainAvailability chainAvailability, QueryCache cache) {
@@ -75,19 +76,30 @@ public class Outbox {
             String subject,
             SignedIn by,
             List<? extends Statement> statements) {
+        return store(session, organisation, rowOf(partyId, subject, by, statements), WaitLimits.USUAL);
+    }
+
+    /** The same for a frequent decision that holds before it is certified, so that nobody waits for its block. */
+    public long addUnhurried(
+            Session session, String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
+        return store(session, by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
+    }
+
+    private OutboxRow rowOf(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
         if (user.origin().isRefusedAtStandstill()) {
             chainAvailability.mustBeOpen();
         }
-        return store(
-                session,
-                organisation,
-                new OutboxRow(partyId, subject, List.copyOf(statements), by.accountId(), clock.millis()));
+        return new OutboxRow(partyId, subject, List.copyOf(statements), by.accountId(), clock.millis());
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
     public long addForOwner(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
         chainAvailability.mustBeOpen();
-        return store(session, organisation, new OutboxRow(partyId, "ownership", statements, "", clock.millis()));
+        return store(
+                session,
+                organisation,
+                new OutboxRow(partyId, "ownership", statements, "", clock.millis()),
+                WaitLimits.USUAL);
     }
 
     /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
@@ -95,12 +107,13 @@ public class Outbox {
         return store(
                 session,
                 organisation,
-                new OutboxRow(partyId, statement.type(), List.of(statement), "", clock.millis()));
+                new OutboxRow(partyId, statement.type(), List.of(statement), "", clock.millis()),
+                WaitLimits.USUAL);
     }
 
-    private long store(Session session, OrganisationId organisation, OutboxRow row) {
+    private long store(Session session, OrganisationId organisation, OutboxRow row, WaitLimits limits) {
         long id = row.insert(session);
-        databases.afterCommit(() -> wake(organisation));
+        databases.afterCommit(() -> changed.add(new Change(organisation, limits)));
         return id;
     }
 
@@ -197,13 +210,15 @@ public class Outbox {
         new OpenRows(session).madeFinal(batchIds, height, clock.millis());
     }
 
+    record Change(OrganisationId organisation, WaitLimits limits) {}
+
     void wake(OrganisationId organisation) {
-        changed.add(organisation);
+        changed.add(new Change(organisation, WaitLimits.USUAL));
     }
 
     /** Waits for organisations that added statements, each once for every decision; empty after the timeout. */
-    List<OrganisationId> awaitChanges(Duration timeout) throws InterruptedException {
-        List<OrganisationId> all = new ArrayList<>();
+    List<Change> awaitChanges(Duration timeout) throws InterruptedException {
+        List<Change> all = new ArrayList<>();
         Optional.ofNullable(changed.poll(timeout.toNanos(), TimeUnit.NANOSECONDS))
                 .ifPresent(all::add);
         changed.drainTo(all);

@@ -58,10 +58,11 @@ public class SendingLoop implements BackgroundWorker, Chore {
         }
     }
 
-    private void changed(OrganisationId organisation) {
+    private void changed(Outbox.Change change) {
+        OrganisationId organisation = change.organisation();
         long now = System.nanoTime();
-        Gathering next =
-                gatherings.merge(organisation, Gathering.first(now), (last, first) -> last.withDecisionAt(now));
+        Gathering next = gatherings.merge(
+                organisation, Gathering.first(now), (last, first) -> last.withDecisionAt(now, change.limits()));
         dueAt.put(organisation, next.roundAt());
     }
 
@@ -69,6 +70,7 @@ public class SendingLoop implements BackgroundWorker, Chore {
         if (Objects.requireNonNull(dueAt.get(organisation)) - System.nanoTime() > 0) {
             return;
         }
+        gatherings.computeIfPresent(organisation, (same, gathering) -> gathering.begin());
         if (mayWait(organisation)) {
             dueAt.put(organisation, System.nanoTime() + ASK_AGAIN.toNanos());
         } else {

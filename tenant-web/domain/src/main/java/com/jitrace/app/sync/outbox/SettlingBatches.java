@@ -32,8 +32,10 @@ class SettlingBatches {
         this.clock = clock;
     }
 
-    void submitted(OrganisationId organisation, OpenRows.Head batch) {
-        change(organisation, session -> new OpenRows(session).submitted(batch, clock.millis()));
+    void submitted(OrganisationId organisation, List<OpenRows.Head> batches) {
+        if (!batches.isEmpty()) {
+            change(organisation, session -> new OpenRows(session).submitted(batches, clock.millis()));
+        }
     }
 
     void expired(OrganisationId organisation, OpenRows.Head batch) {

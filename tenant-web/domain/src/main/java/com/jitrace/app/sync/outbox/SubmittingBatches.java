@@ -21,6 +21,8 @@ import java.util.List;
 class SubmittingBatches {
     private enum Step {
         SETTLED,
+        /** The chain has taken it in this round. */
+        ACCEPTED,
         UNDECIDED,
         /** It waits for another database; rows that do not depend on it go on. */
         PARKED,
@@ -43,27 +45,38 @@ class SubmittingBatches {
         this.settling = settling;
     }
 
+    /** The rows are marked at the end, because a commit between two batches would give each a block of its own. */
+    void submit(OrganisationId organisation, List<OpenRows.Head> open) {
+        settling.submitted(organisation, submitInOrder(organisation, open));
+    }
+
     /**
-     * Only sales overtake a shared batch that is undecided: it may be refused for one sale, and a return of another would then come before that
+     * Returns the batches that the chain has accepted. Only sales overtake a shared batch that is undecided: it may be refused for one sale, and a return of another would then come before that
      * sale.
      */
-    void submit(OrganisationId organisation, List<OpenRows.Head> open) {
+    private List<OpenRows.Head> submitInOrder(OrganisationId organisation, List<OpenRows.Head> open) {
+        Parcels parcels = deliveries.parcels(organisation, open);
+        List<OpenRows.Head> accepted = new ArrayList<>();
         List<String> undecidedSales = new ArrayList<>();
         for (OpenRows.Head batch : open) {
             if (!batch.isSigned()
                     || (!batch.onlySells() && !batch.submitted() && isAnyShared(organisation, undecidedSales))) {
-                return;
+                break;
             }
-            Step step = step(organisation, batch);
+            Step step = step(organisation, batch, parcels);
             if (step == Step.BLOCKED) {
-                return;
+                break;
             } else if (step == Step.EXPIRED) {
                 unsignExpired(organisation, open);
-                return;
-            } else if (step == Step.UNDECIDED && batch.onlySells()) {
+                break;
+            } else if (step == Step.ACCEPTED) {
+                accepted.add(batch);
+            }
+            if ((step == Step.ACCEPTED || step == Step.UNDECIDED) && batch.onlySells()) {
                 undecidedSales.add(batch.batchId());
             }
         }
+        return accepted;
     }
 
     /** All in one round, because parked batches expire together, and a recall would wait a round for each. */
@@ -86,7 +99,7 @@ class SubmittingBatches {
                 && databases.read(organisation, session -> new OpenRows(session).count(batchIds)) > batchIds.size();
     }
 
-    private Step step(OrganisationId organisation, OpenRows.Head batch) {
+    private Step step(OrganisationId organisation, OpenRows.Head batch, Parcels parcels) {
         // read first: a batch that the chain does not have after a block of that time can never come
         boolean expired = chain.head().time() > batch.notAfter();
         Outcome outcome = chain.outcome(batch.batchId());
@@ -100,7 +113,7 @@ class SubmittingBatches {
         } else if (expired && wasNotTaken(outcome)) {
             return Step.EXPIRED;
         }
-        return switch (deliveries.deliver(organisation, batch)) {
+        return switch (deliveries.deliver(organisation, batch, parcels)) {
             case BatchDeliveries.Ready(SignedBatch bytes) -> submit(organisation, batch, bytes);
             case BatchDeliveries.Parked() -> Step.PARKED;
             case BatchDeliveries.Blocked() -> Step.BLOCKED;
@@ -112,8 +125,7 @@ class SubmittingBatches {
         if (submission instanceof Submission.Refused refused && isForGood(refused.refusal())) {
             return refuse(organisation, batch, refused.refusal());
         } else if (submission instanceof Submission.Accepted) {
-            settling.submitted(organisation, batch);
-            return Step.UNDECIDED;
+            return Step.ACCEPTED;
         }
         return Step.BLOCKED;
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
@@ -15,6 +16,7 @@ import com.jitrace.chain.gateway.Submission;
 import com.jitrace.chain.signing.SignedBatch;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +39,11 @@ class OutboxSenderTest {
 
     @BeforeEach
     void aProductIsAccepted() {
-        ProductForm form = new ProductForm(brand.gtin(99), "Tea", "", Map.of(), List.of(), List.of(), List.of());
+        acceptProduct(99);
+    }
+
+    private void acceptProduct(int number) {
+        ProductForm form = new ProductForm(brand.gtin(number), "Tea", "", Map.of(), List.of(), List.of(), List.of());
         brand.as(
                 Role.BRAND_ADMIN,
                 () -> application.the(DescribingProducts.class).take(form));
@@ -60,6 +66,67 @@ class OutboxSenderTest {
         application.settle();
         fresh.round(brand.id());
         assertThat(fresh.lagMillis()).isZero();
+    }
+
+    @Test
+    void noQueryOrCommitComesBetweenTheBatchesOfARound() {
+        acceptProduct(98);
+        acceptProduct(97);
+        List<Long> statements = new ArrayList<>();
+
+        roundWith(batch -> {
+            statements.add(application.workSoFar().statements());
+            return chain.submit(batch);
+        });
+
+        long ofCounting = application.count(() -> {}).statements();
+        assertThat(statements).hasSize(3);
+        assertThat(statements.getLast() - statements.getFirst()).isEqualTo(2 * ofCounting);
+        assertThat(state()).isEqualTo(OutboxRow.State.SUBMITTED);
+        application.settle();
+    }
+
+    @Test
+    void aBatchThatWasSettledDuringASlowRoundIsNotSubmitted() {
+        acceptProduct(98);
+        List<SignedBatch> submitted = new ArrayList<>();
+
+        roundWith(batch -> {
+            submitted.add(batch);
+            application.clock().move(Duration.ofSeconds(2));
+            databases.of(
+                    brand.id(),
+                    session -> Sql.of(
+                                    "UPDATE outbox SET state = 'REFUSED' WHERE id = ?",
+                                    newest(session).id())
+                            .update(session));
+            return chain.submit(batch);
+        });
+
+        assertThat(submitted).hasSize(1);
+        application.settle();
+    }
+
+    @Test
+    void batchesThatTheChainTookBeforeACrashAreNotSignedAgain() {
+        acceptProduct(98);
+        List<String> taken = new ArrayList<>();
+        assertThatThrownBy(() -> roundWith(batch -> {
+                    Submission answer = chain.submit(batch);
+                    taken.add(batch.batchId());
+                    if (taken.size() == 2) {
+                        throw new IllegalStateException("the node is gone");
+                    }
+                    return answer;
+                }))
+                .hasMessage("the node is gone");
+
+        application.settle();
+
+        assertThat(application.the(Outbox.class).newest(brand.id(), 2))
+                .allMatch(row -> row.state() == OutboxRow.State.FINAL)
+                .map(OutboxRow::batchId)
+                .isEqualTo(taken.reversed());
     }
 
     @Test

@@ -1,0 +1,115 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Entry;
+import com.jitrace.chain.entry.Event;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.signing.SignedBatch;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Reads the signed batches of one round, many by one query, so that they reach the chain in time for the same block. */
+final class Parcels {
+    private static final int READ_AHEAD_BATCHES_MAX = 50;
+    private static final int READ_AHEAD_BATCH_BYTES_MAX = 16_384;
+
+    /** Far shorter than the lease, after which another web node may have settled a batch. */
+    private static final Duration READ_AHEAD_AGE_MAX = Duration.ofSeconds(1);
+
+    /** A batch with the openings that its brand must get first. */
+    record Parcel(SignedBatch batch, List<Statement> statements, OrganisationId tenant, List<Opening> openings) {}
+
+    private final Databases databases;
+    private final Clock clock;
+    private final OrganisationId from;
+    private final List<OpenRows.Head> open;
+    private final Map<String, Parcel> byBatchId = new HashMap<>();
+    private long readAt;
+
+    Parcels(Databases databases, Clock clock, OrganisationId from, List<OpenRows.Head> open) {
+        this.databases = databases;
+        this.clock = clock;
+        this.from = from;
+        this.open = open;
+    }
+
+    /** Empty when the batch is no longer open. */
+    Optional<Parcel> take(OpenRows.Head batch) {
+        if (!byBatchId.containsKey(batch.batchId()) || clock.millis() - readAt > READ_AHEAD_AGE_MAX.toMillis()) {
+            readAt = clock.millis();
+            byBatchId.clear();
+            byBatchId.putAll(readFrom(batch));
+        }
+        return Optional.ofNullable(byBatchId.remove(batch.batchId()));
+    }
+
+    private Map<String, Parcel> readFrom(OpenRows.Head first) {
+        List<OpenRows.Head> wanted = open.stream()
+                .filter(head -> head.id() >= first.id() && head.isSigned())
+                .limit(READ_AHEAD_BATCHES_MAX)
+                .toList();
+        return databases.read(from, session -> {
+            try {
+                return read(session, wanted);
+            } catch (RuntimeException e) {
+                // a damaged batch must not hold up those before it, and fails again in its own turn
+                return read(session, List.of(first));
+            }
+        });
+    }
+
+    private Map<String, Parcel> read(Session session, List<OpenRows.Head> wanted) {
+        Map<String, SignedBatch> bytes = new OpenRows(session)
+                .bytes(wanted, READ_AHEAD_BATCH_BYTES_MAX).stream()
+                        .collect(Collectors.toMap(SignedBatch::batchId, batch -> batch));
+        Map<String, Parcel> parcels = new HashMap<>();
+        for (OpenRows.Head head : wanted) {
+            SignedBatch batch = bytes.get(head.batchId());
+            if (batch == null) {
+                break;
+            }
+            parcels.put(head.batchId(), parcel(session, head.partyId(), batch));
+        }
+        return parcels;
+    }
+
+    private Parcel parcel(Session session, String party, SignedBatch batch) {
+        List<Statement> statements = batch.entries().stream()
+                .map(entry -> Entry.parse(entry).statement())
+                .toList();
+        OrganisationId tenant =
+                new OrganisationId(session.find(PartyKey.class, party).tenantId());
+        return new Parcel(
+                batch, statements, tenant, tenant.equals(from) ? List.of() : forTheBrand(session, statements));
+    }
+
+    /** The places, and the values for its packs. Other documents, such as the records of parts, have their own addressees. */
+    private static List<Opening> forTheBrand(Session session, List<Statement> statements) {
+        List<Details> details = statements.stream()
+                .flatMap(statement -> statement instanceof Event event ? Stream.of(event.details()) : Stream.empty())
+                .toList();
+        List<String> places = details.stream()
+                .flatMap(one -> one.place().flatMap(Place::open).stream())
+                .toList();
+        List<String> documents =
+                details.stream().flatMap(one -> one.doc().stream()).toList();
+        return Stream.concat(
+                        Opening.read(session, places).stream(),
+                        Opening.read(session, documents).stream()
+                                .filter(opening -> StepDocument.of(opening).isPresent()))
+                .toList();
+    }
+}
