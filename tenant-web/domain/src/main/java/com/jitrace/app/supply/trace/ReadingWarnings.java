@@ -11,9 +11,11 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.hibernate.Session;
 
 /** Counts the recalled, held and used items among the stops of a trace, as far as the organisation was told. */
@@ -40,16 +42,40 @@ public class ReadingWarnings {
             session.setDefaultReadOnly(true);
             BlockedParts blocked = new BlockedParts(session, model);
             Map<Integer, Warning> warnings = new HashMap<>();
+            Map<String, BitSet> used = usedByBatch(session, trace);
             for (Node node : trace.nodes()) {
                 if (node.content() instanceof Node.Items stop) {
-                    warnings.put(node.id(), of(session, blocked, stop));
+                    warnings.put(
+                            node.id(),
+                            of(
+                                    session,
+                                    blocked,
+                                    stop,
+                                    Objects.requireNonNull(used.get(stop.items().ref()))));
                 }
             }
             return warnings;
         });
     }
 
-    private Warning of(Session session, BlockedParts blocked, Node.Items stop) {
+    /** One query for all stops of a batch. */
+    private static Map<String, BitSet> usedByBatch(Session session, Trace trace) {
+        Map<String, Run.Span> hulls = new HashMap<>();
+        for (Node node : trace.nodes()) {
+            if (node.content() instanceof Node.Items stop) {
+                hulls.merge(
+                        stop.items().ref(),
+                        stop.items().span(),
+                        (one, other) ->
+                                new Run.Span(Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
+            }
+        }
+        Map<String, BitSet> used = new HashMap<>();
+        hulls.forEach((ref, hull) -> used.put(ref, new Genealogy(session).used(ref, hull)));
+        return used;
+    }
+
+    private Warning of(Session session, BlockedParts blocked, Node.Items stop, BitSet used) {
         String ref = stop.items().ref();
         Run.Span span = stop.items().span();
         String product =
@@ -64,9 +90,6 @@ public class ReadingWarnings {
                 runs.stream()
                         .mapToLong(run -> blocked.held(ref, run).cardinality())
                         .sum(),
-                new Genealogy(session)
-                        .used(ref, span)
-                        .get(span.first(), span.last() + 1)
-                        .cardinality());
+                used.get(span.first(), span.last() + 1).cardinality());
     }
 }

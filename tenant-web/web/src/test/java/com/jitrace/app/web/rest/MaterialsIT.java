@@ -2,11 +2,18 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.trace.Node;
+import com.jitrace.app.supply.trace.ReadingWarnings;
+import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +112,34 @@ class MaterialsIT {
                         .get("/01/" + bikes.gtin() + "/21/" + bikes.code(2))
                         .text())
                 .contains("used before");
+    }
+
+    @Test
+    void aTraceMarksOnlyTheUsedPartsOfABatch() {
+        List.of(0, 1, 2).forEach(index -> MAKER.record("assemblies", bike(index, index, lot, "35")));
+        MAKER.record("sales", bikes.items(0, 2).in("DE-HH"));
+        for (int index : List.of(0, 2)) {
+            MAKER.record(
+                    "assemblies/removals",
+                    Body.of("item", bikes.code(index)).and("parts", List.of(batteries.code(index))));
+        }
+
+        assertThat(usedPartsInTheTraceOfAllBikes()).containsOnly(batteries.ref() + "/0", batteries.ref() + "/2");
+    }
+
+    private List<String> usedPartsInTheTraceOfAllBikes() {
+        TestApplication application = TestApplication.running();
+        return BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
+            Trace trace =
+                    application.the(TracingParts.class).readBack(bikes.ref()).orElseThrow();
+            Map<Integer, ReadingWarnings.Warning> warnings =
+                    application.the(ReadingWarnings.class).of(trace);
+            return trace.nodes().stream()
+                    .filter(node -> warnings.containsKey(node.id())
+                            && warnings.get(node.id()).used() > 0)
+                    .map(node -> ((Node.Items) node.content()).items().name())
+                    .toList();
+        });
     }
 
     private Body booking(String label, String expires) {

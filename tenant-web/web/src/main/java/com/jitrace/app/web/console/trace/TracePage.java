@@ -18,6 +18,7 @@ import jakarta.inject.Named;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,7 @@ public class TracePage {
     private ReadingWarnings warned;
 
     // cached, because Faces asks for a list several times
+    private final Map<Integer, Row> rowsByNode = new HashMap<>();
     private @Nullable List<Step> way;
     private @Nullable TreeNode<Row> tree;
     private @Nullable List<DecisionsView.Line> decisions;
@@ -182,7 +184,7 @@ public class TracePage {
     /** The journey of the item at which the trace starts. */
     public List<Step> way() {
         if (way == null) {
-            List<ItemEvent> told = isFound() ? tracing.readWay(of()) : List.of();
+            List<ItemEvent> told = start().isPresent() ? tracing.readWay(of()) : List.of();
             Map<Integer, String> jumps = ways.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
@@ -236,15 +238,16 @@ public class TracePage {
                 .map(node -> new GenealogyDrawing.Stop(
                         node.before(),
                         node.depth(),
-                        label(node)
+                        row(node).what()
                                 + amount(node)
                                         .map(" "::concat)
                                         .orElse(
                                                 node.content().count() > 1
                                                         ? " ×" + node.content().count()
                                                         : ""),
-                        label(node) + " · " + state(node) + " · " + bond(node),
-                        address(node),
+                        row(node).what() + " · " + row(node).state() + " · "
+                                + row(node).bond(),
+                        row(node).address(),
                         node.content() instanceof Node.Sealed,
                         !node.together()))
                 .toList();
@@ -259,7 +262,7 @@ public class TracePage {
     }
 
     /** In the order of the drawing, depth first. */
-    public List<Row> rows() {
+    private List<Row> rows() {
         List<Node> nodes = trace().map(Trace::nodes).orElse(List.of());
         List<Row> rows = new ArrayList<>();
         for (Node node : nodes) {
@@ -280,6 +283,10 @@ public class TracePage {
     }
 
     private Row row(Node node) {
+        return rowsByNode.computeIfAbsent(node.id(), first -> newRow(node));
+    }
+
+    private Row newRow(Node node) {
         Node.Items items = node.content() instanceof Node.Items known ? known : null;
         return new Row(
                 node.depth() + 1,
