@@ -2,7 +2,6 @@ package com.jitrace.launcher.server;
 
 import com.jitrace.launcher.home.DataFolder;
 import com.jitrace.launcher.process.Child;
-import com.jitrace.launcher.process.Deadline;
 import com.jitrace.launcher.settings.Settings;
 import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.CannotStart;
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
 
 /** One Payara Micro process that runs the application. */
 public final class MicroServer implements AutoCloseable {
-    private static final Duration BOOTS_WITHIN = Duration.ofSeconds(300);
     private static final Duration READY_WITHIN = Duration.ofSeconds(300);
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(60);
     private static final Pattern EXCEPTION =
@@ -42,11 +40,10 @@ public final class MicroServer implements AutoCloseable {
             Pattern.compile("\"(?:chain|keys)\"\\s*:\\s*\"(?!ok\"|not known\")((?:[^\"\\\\]|\\\\.)+)\"");
 
     private static final Pattern PACK_ID = Pattern.compile("\"([a-z][a-z0-9-]{1,30})\"\\s*:");
-    private static final Pattern NOTHING_DEPLOYED = Pattern.compile("Deployed\\\\?\": \\[(\\s|\\\\n)*\\]");
+
     private static final String TEXT_FORMATTER = "com.sun.enterprise.server.logging.ODLLogFormatter";
     private static final String JSON_FORMATTER = "fish.payara.enterprise.server.logging.JSONLogFormatter";
     private static final int METASPACE_MEGABYTES_MAX = 400;
-    private static final int ENDED_BY_SIGNAL_ABOVE = 128;
 
     private final DataFolder folder;
     private final Path application;
@@ -82,8 +79,12 @@ public final class MicroServer implements AutoCloseable {
     /** The application is deployed and reports that it is ready. */
     public record Ready(MicroServer server) implements Start {}
 
-    /** The server ran, but the application could not be deployed. The process was stopped. */
-    public record NotDeployed(String reason, String log) implements Start {}
+    /**
+     * The server ran, but the application could not be deployed. The process was stopped.
+     *
+     * @param silent whether the server took the application and then did not answer
+     */
+    public record NotDeployed(String reason, String log, boolean silent) implements Start {}
 
     public static Start start(Order order, Consumer<String> say) {
         DataFolder folder = order.folder();
@@ -110,14 +111,14 @@ public final class MicroServer implements AutoCloseable {
                 new Readiness(order.web().localUrl()));
         StartTimeout timeout = new StartTimeout(say);
         try {
-            Optional<String> failure = server.awaitDeployment(copy, timeout);
+            Optional<NotDeployed> failure =
+                    new DeploymentWatch(process, () -> server.readiness.deployed(copy.proof())).await(timeout);
             if (failure.isPresent()) {
-                String log = process.logTail();
-                refused(log).ifPresent(sentence -> {
+                refused(failure.get().log()).ifPresent(sentence -> {
                     throw CannotStart.lasting(sentence);
                 });
                 server.close();
-                return new NotDeployed(failure.get(), log);
+                return failure.get();
             }
             server.awaitReadiness(timeout);
             server.maker = archive.makeInTheBackground();
@@ -206,36 +207,6 @@ public final class MicroServer implements AutoCloseable {
                 .results()
                 .map(found -> found.group(1))
                 .findFirst();
-    }
-
-    /** Empty if the application is deployed; otherwise the reason why it is not. */
-    private Optional<String> awaitDeployment(WorkCopy copy, StartTimeout timeout) {
-        timeout.await(
-                BOOTS_WITHIN,
-                process::logTail,
-                () -> !process.alive() || bootFinished() || readiness.deployed(copy.proof()));
-        boolean deployed = Deadline.await(
-                        READY_WITHIN, () -> !process.alive() || nothingDeployed() || readiness.deployed(copy.proof()))
-                && !nothingDeployed();
-        if (!process.alive()) {
-            if (process.end().orElse(0) > ENDED_BY_SIGNAL_ABOVE) {
-                // no pack is to blame
-                throw new CannotStart("The server was killed while it started, perhaps for lack of memory (log: "
-                        + process.logFile() + ")");
-            }
-            return Optional.of("the server ended: " + firstTrouble(process.logTail()));
-        }
-        return deployed ? Optional.empty() : Optional.of(firstTrouble(process.logTail()));
-    }
-
-    private boolean bootFinished() {
-        String log = process.logTail();
-        return log.contains(" ready in ") || log.contains("Deployed 0 archive(s)");
-    }
-
-    /** At the end of its boot the server lists what it has deployed. */
-    private boolean nothingDeployed() {
-        return NOTHING_DEPLOYED.matcher(process.logTail()).find();
     }
 
     private void awaitReadiness(StartTimeout timeout) {

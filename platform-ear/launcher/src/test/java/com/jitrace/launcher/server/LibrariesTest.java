@@ -24,6 +24,13 @@ class LibrariesTest {
                 .containsExactly("a-plain.jar", "z-plain.jar");
     }
 
+    @Test
+    void aLibraryHasTheSamePathThroughALink(@TempDir Path folder) throws IOException {
+        Path library = Files.createFile(folder.resolve("plain.jar"));
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder);
+        assertThat(Libraries.realPath(link.resolve("plain.jar"))).isEqualTo(library.toRealPath());
+    }
+
     private static void jar(Path war, String name, String entry) throws IOException {
         Path folder = Files.createDirectories(war.resolve("WEB-INF/lib"));
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)))) {
