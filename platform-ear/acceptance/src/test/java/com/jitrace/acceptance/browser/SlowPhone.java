@@ -24,7 +24,7 @@ final class SlowPhone {
     private static final int PROCESSOR_SLOWER = 4;
     private static final int VISITS = 5;
     /** The target of 1.8 s is 3.2 round trips. */
-    private static final double ROUND_TRIPS_MAX = 4.5;
+    private static final double ROUND_TRIPS_MAX = 3.7;
 
     private static final String LARGEST_PAINT =
             "() => new Promise(done => { let last; new PerformanceObserver(list => last = list.getEntries().at(-1))"

@@ -40,13 +40,13 @@ class LongListsIT {
             TestOrganisation.brand(application, "Long lists", 2L * ROWS, Duration.ofDays(30));
 
     @Test
-    void tenTimesTheStepsTakeAtMostTwelveTimesAsLong() {
+    void tenTimesTheStepsTakeAtMostTenTimesAsLong() {
         List<List<Step>> lists =
                 Stream.of(ROWS / 10, ROWS / 10, ROWS).map(this::sales).toList();
         seconds(lists.get(0));
 
         double few = seconds(lists.get(1));
-        Ratio.atMost("seconds for " + ROWS + " sales to those for a tenth", seconds(lists.get(2)), few, 12);
+        Ratio.atMost("seconds for " + ROWS + " sales to those for a tenth", seconds(lists.get(2)), few, 10);
     }
 
     private List<Step> sales(int rows) {
