@@ -14,11 +14,14 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +172,26 @@ public class DispatcherTest {
 
         deliver("1", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void theBacklogOfOneSubscriberHidesNoEventOfAnother() {
+        publish(IntStream.rangeClosed(0, Subscribers.EVENTS_PER_QUERY_MAX)
+                .mapToObj(String::valueOf)
+                .toArray(String[]::new));
+        databases.of(BRAND, session -> {
+            events.publish(session, new Happened(type + ".new", "a", ""));
+            events.publish(session, new Happened(type + ".had", "a", ""));
+            return true;
+        });
+        Map<String, Long> cursors = Map.of(type + ".had", log.lastNumber(BRAND));
+        List<Subscriber> all = Stream.of(type, type + ".had", type + ".new", type + ".no")
+                .<Subscriber>map(name -> new Recorder(name, false, delivered, event -> Subscriber.Result.DONE))
+                .toList();
+
+        List<String> due = databases.read(BRAND, session -> Subscribers.withNewEvents(session, cursors, all));
+
+        assertThat(due).containsExactly(type, type + ".new");
     }
 
     @Test
