@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class GoodsUnderLoadIT {
     private static final int SCANS_PER_SECOND = 20;
     private static final int SCAN_SECONDS = 30;
+    private static final int LATER_ROUNDS = 3;
     private static final int SCANNERS = 8;
     private static final int SOLD = 10_000;
 
@@ -42,6 +43,16 @@ class GoodsUnderLoadIT {
 
     @Test
     void twentyScansASecondAreDecidedInTime() throws Exception {
+        double first = scanAtANewGate();
+        // these only show how much of that time is the JVM's warm-up
+        for (int round = 0; round < LATER_ROUNDS; round++) {
+            scanAtANewGate();
+        }
+        ReferenceWork.atMost("p99 at the gate", first, 1.2);
+    }
+
+    /** Returns the 99th percentile in milliseconds. */
+    private static double scanAtANewGate() throws Exception {
         List<String> parts = trade.partsForTheGate(SCANS_PER_SECOND * SCAN_SECONDS + 1);
         String gate = trade.openGate();
         assertThat(trade.scan(gate, parts.getLast())).isEqualTo("ACCEPT");
@@ -68,7 +79,7 @@ class GoodsUnderLoadIT {
                 percentile(millis, 90),
                 percentile(millis, 99),
                 percentile(millis, 100));
-        ReferenceWork.atMost("p99 at the gate", percentile(millis, 99), 1.2);
+        return percentile(millis, 99);
     }
 
     /** Milliseconds since the part was due at the scanner, including waiting time for the scanner. */
