@@ -50,7 +50,7 @@ class Subscribers {
         return all().stream().filter(one -> names.contains(one.name())).toList();
     }
 
-    /** Their names. A subquery for each subscriber would cost several times as much as this search of one index. */
+    /** Their names. If a backlog fills the result, the query is repeated for the other subscribers. */
     static List<String> withNewEvents(Session session, Map<String, Long> cursors, List<Subscriber> candidates) {
         List<Map.Entry<String, Long>> events = Sql.of("? LIMIT ?", newEvents(candidates, cursors), EVENTS_PER_QUERY_MAX)
                 .list(session, row -> Map.entry(row.getString(1), row.getLong(2)));
