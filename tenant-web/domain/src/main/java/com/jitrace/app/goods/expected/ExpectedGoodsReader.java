@@ -62,13 +62,14 @@ public class ExpectedGoodsReader {
             return goods;
         }
         ExpectedGoods goods = read(session, wanted, pending.get());
-        List<BatchItems> packed = wanted.units().stream()
+        List<BatchItems> packed = unitsWithContents(wanted, goods)
                 .flatMap(unit -> goods.contents(unit).stream())
                 .toList();
         if (packed.isEmpty()) {
             return goods;
         }
-        // pending sales are found by their items, which are known only now
+        // pending sales are found by their items, which are known only now; if they are too many, the first result
+        // is still right about the named items
         return outbox.allOnTheirWay(
                         session,
                         Stream.concat(wanted.items().stream(), packed.stream()).toList(),
@@ -76,6 +77,14 @@ public class ExpectedGoodsReader {
                 .filter(all -> !pending.get().containsAll(all))
                 .map(all -> read(session, wanted, all))
                 .orElse(goods);
+    }
+
+    private static Stream<String> unitsWithContents(Wanted wanted, ExpectedGoods goods) {
+        Stream<String> around = goods.states(wanted.neighbours() ? wanted.items() : List.of()).stream()
+                .map(part -> part.value().unit())
+                .filter(unit -> !unit.isEmpty())
+                .map(goods::outermost);
+        return Stream.concat(wanted.units().stream(), around).distinct();
     }
 
     private static ExpectedGoods read(Session session, Wanted wanted, List<Outbox.OnTheWay> pending) {

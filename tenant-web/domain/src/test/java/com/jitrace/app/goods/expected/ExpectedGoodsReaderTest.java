@@ -1,0 +1,39 @@
+package com.jitrace.app.goods.expected;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ExpectedGoodsReaderTest {
+    private final TestApplication application = TestApplication.running();
+    private final RecordingMovements movements = application.the(RecordingMovements.class);
+    private final TestChannel channel = TestChannel.of("Expected");
+
+    @Test
+    void aNeighbourWhoseSaleIsPendingHasLeftTheCase() {
+        TestChannel.certified(channel.asBrand(() -> movements.record(
+                new PackGoods(channel.items(0, 9), Optional.empty(), Optional.empty(), Optional.empty()))));
+        channel.asBrand(() -> movements.record(new SellGoods(channel.items(0, 0), TestChannel.LYON)));
+        List<BatchItems> rest = List.of(new BatchItems(channel.ref(), Ranges.of(1, 9)));
+        ExpectedGoodsReader.Wanted wanted = new ExpectedGoodsReader.Wanted(rest, List.of(), true);
+
+        ExpectedGoods goods = application
+                .the(Databases.class)
+                .read(
+                        channel.brand().id(),
+                        session -> application.the(ExpectedGoodsReader.class).read(session, wanted));
+        application.settle();
+
+        assertThat(goods.contents(goods.states(rest).getFirst().value().unit())).isEqualTo(rest);
+    }
+}
