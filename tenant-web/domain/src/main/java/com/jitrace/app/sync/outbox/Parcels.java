@@ -17,12 +17,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads the signed batches of one round, many by one query, so that they reach the chain in time for the same block. */
 final class Parcels {
+    private static final Logger LOG = Logger.getLogger(Parcels.class.getName());
     private static final int READ_AHEAD_BATCHES_MAX = 50;
     private static final int READ_AHEAD_BATCH_BYTES_MAX = 16_384;
 
@@ -38,6 +41,7 @@ final class Parcels {
     private final List<OpenRows.Head> open;
     private final Map<String, Parcel> byBatchId = new HashMap<>();
     private long readAt;
+    private long lastIdRead;
 
     Parcels(Databases databases, Clock clock, OrganisationId from, List<OpenRows.Head> open) {
         this.databases = databases;
@@ -48,27 +52,29 @@ final class Parcels {
 
     /** Empty when the batch is no longer open. */
     Optional<Parcel> take(OpenRows.Head batch) {
-        if (!byBatchId.containsKey(batch.batchId()) || clock.millis() - readAt > READ_AHEAD_AGE_MAX.toMillis()) {
-            readAt = clock.millis();
-            byBatchId.clear();
-            byBatchId.putAll(readFrom(batch));
+        if (batch.id() > lastIdRead || clock.millis() - readAt > READ_AHEAD_AGE_MAX.toMillis()) {
+            readAheadFrom(batch);
+        }
+        if (!byBatchId.containsKey(batch.batchId())) {
+            byBatchId.putAll(databases.read(from, session -> read(session, List.of(batch))));
         }
         return Optional.ofNullable(byBatchId.remove(batch.batchId()));
     }
 
-    private Map<String, Parcel> readFrom(OpenRows.Head first) {
+    private void readAheadFrom(OpenRows.Head first) {
         List<OpenRows.Head> wanted = open.stream()
                 .filter(head -> head.id() >= first.id() && head.isSigned())
                 .limit(READ_AHEAD_BATCHES_MAX)
                 .toList();
-        return databases.read(from, session -> {
-            try {
-                return read(session, wanted);
-            } catch (RuntimeException e) {
-                // a damaged batch must not hold up those before it, and fails again in its own turn
-                return read(session, List.of(first));
-            }
-        });
+        readAt = clock.millis();
+        lastIdRead = wanted.getLast().id();
+        byBatchId.clear();
+        try {
+            byBatchId.putAll(databases.read(from, session -> read(session, wanted)));
+        } catch (RuntimeException e) {
+            // a damaged batch must not hold up those before it, and fails again in its own turn
+            LOG.log(Level.FINE, "reading ahead in an outbox failed; its batches are read one by one", e);
+        }
     }
 
     private Map<String, Parcel> read(Session session, List<OpenRows.Head> wanted) {
@@ -78,10 +84,9 @@ final class Parcels {
         Map<String, Parcel> parcels = new HashMap<>();
         for (OpenRows.Head head : wanted) {
             SignedBatch batch = bytes.get(head.batchId());
-            if (batch == null) {
-                break;
+            if (batch != null) {
+                parcels.put(head.batchId(), parcel(session, head.partyId(), batch));
             }
-            parcels.put(head.batchId(), parcel(session, head.partyId(), batch));
         }
         return parcels;
     }

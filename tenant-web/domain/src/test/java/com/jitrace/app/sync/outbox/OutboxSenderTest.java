@@ -94,12 +94,7 @@ class OutboxSenderTest {
         roundWith(batch -> {
             submitted.add(batch);
             application.clock().move(Duration.ofSeconds(2));
-            databases.of(
-                    brand.id(),
-                    session -> Sql.of(
-                                    "UPDATE outbox SET state = 'REFUSED' WHERE id = ?",
-                                    newest(session).id())
-                            .update(session));
+            changeNewest("state = 'REFUSED'");
             return chain.submit(batch);
         });
 
@@ -127,6 +122,24 @@ class OutboxSenderTest {
                 .allMatch(row -> row.state() == OutboxRow.State.FINAL)
                 .map(OutboxRow::batchId)
                 .isEqualTo(taken.reversed());
+    }
+
+    @Test
+    void aDamagedBatchDoesNotHoldUpTheOneBeforeIt() {
+        acceptProduct(98);
+        roundWith(batch -> new Submission.Busy(1_000, "stopping"));
+        changeNewest("signed_batch = x'00'");
+        List<SignedBatch> submitted = new ArrayList<>();
+
+        assertThatThrownBy(() -> roundWith(batch -> {
+                    submitted.add(batch);
+                    return chain.submit(batch);
+                }))
+                .isInstanceOf(RuntimeException.class);
+        changeNewest("state = 'REFUSED'");
+        application.settle();
+
+        assertThat(submitted).hasSize(1);
     }
 
     @Test
@@ -167,13 +180,7 @@ class OutboxSenderTest {
     @Test
     void anOpenRowThatTheProjectionHasPassedIsFinished() {
         application.settle();
-        databases.of(brand.id(), session -> {
-            Sql.of(
-                            "UPDATE outbox SET state = 'SUBMITTED' WHERE id = ?",
-                            newest(session).id())
-                    .execute(session);
-            return true;
-        });
+        changeNewest("state = 'SUBMITTED'");
         application.clock().move(A_LONG_STOP);
         application.settle();
         assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
@@ -189,6 +196,15 @@ class OutboxSenderTest {
                         : method.invoke(chain, arguments));
         TestSenders.on(disturbed, application.clock(), application.the(WebNode.class))
                 .round(brand.id());
+    }
+
+    private void changeNewest(String assignment) {
+        databases.of(
+                brand.id(),
+                session -> Sql.of(
+                                "UPDATE outbox SET " + assignment + " WHERE id = ?",
+                                newest(session).id())
+                        .update(session));
     }
 
     private OutboxRow.State state() {
