@@ -24,6 +24,7 @@ public final class Sql {
     }
 
     private static final int ROWS_PER_INSERT_MAX = 200;
+    private static final int ROWS_PER_DELETE_MAX = 500;
 
     private final String text;
     private final List<Object> values;
@@ -72,6 +73,14 @@ public final class Sql {
             } else {
                 ofFirst.executeForEach(session, some);
             }
+        }
+    }
+
+    /** Deletes many rows with few statements. Each condition must name its row by a key. */
+    public static void delete(Session session, String table, List<Sql> conditions) {
+        for (int from = 0; from < conditions.size(); from += ROWS_PER_DELETE_MAX) {
+            List<Sql> some = conditions.subList(from, Math.min(conditions.size(), from + ROWS_PER_DELETE_MAX));
+            of("DELETE FROM " + table + " WHERE ?", joined(" OR ", some)).execute(session);
         }
     }
 

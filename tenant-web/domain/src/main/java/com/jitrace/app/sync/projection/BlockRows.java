@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -9,6 +10,7 @@ import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The rows that one block changes in a read model, collected so that many are written by one statement. */
@@ -61,6 +64,15 @@ final class BlockRows {
 
     boolean hasCopiedRecall() {
         return copiedRecall;
+    }
+
+    /** Looks up together the items that the block names. A batch that is not found may still be issued in the block. */
+    void preload(List<BatchItems> items) {
+        runs.preload(items);
+        Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
+        if (refs.size() > 1) {
+            CertifiedBatch.productsByRef(session, refs).keySet().forEach(ref -> ownBatches.put(ref, true));
+        }
     }
 
     /** Looks up together the units that the next entries pack into. */

@@ -73,10 +73,9 @@ final class BlockWriter {
     /** Returns an event for each entry that concerns the organisation. */
     List<EntryCertified> write() {
         List<EntryCertified> events = new ArrayList<>();
-        rows.runs()
-                .preload(block.entries().stream()
-                        .flatMap(line -> line.namedItems().stream())
-                        .toList());
+        rows.preload(block.entries().stream()
+                .flatMap(line -> line.namedItems().stream())
+                .toList());
         int next = 0;
         while (next < block.entries().size()) {
             next += writeFrom(next, events);

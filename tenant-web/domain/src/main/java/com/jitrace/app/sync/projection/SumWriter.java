@@ -1,12 +1,16 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Collects how one block changes the sums of goods and sales, and writes each changed row once. */
@@ -44,52 +48,58 @@ final class SumWriter {
 
     /** Call it after the session was flushed. */
     void write(Session session, long blockTime) {
+        flows.keySet().removeIf(group -> group.status().isEmpty());
+        Map<String, String> products = CertifiedBatch.productsByRef(
+                session, flows.keySet().stream().map(GoodsGroup::ref).collect(Collectors.toSet()));
+        writeHoldings(session, products, blockTime);
+        writeSales(session, products);
         flows.forEach((group, flow) -> {
-            if (!group.status().isEmpty()) {
-                write(session, group, flow, blockTime);
+            if (group.isOnTheWay()) {
+                ShipmentWriter shipments = new ShipmentWriter(session, group);
+                shipments.open(flow.joined, blockTime);
+                shipments.close(flow.left, flow.arrived ? blockTime : 0);
             }
         });
-        sales.forEach((sale, items) -> Sql.of(
-                        "INSERT INTO rm_sale (epoch_day, ref, custodian, place, product_id, items) VALUES (?, ?, ?, ?, ?, ?)"
-                                + " ON DUPLICATE KEY UPDATE items = items + ?",
-                        sale.epochDay(),
-                        sale.sold().ref(),
-                        sale.sold().custodian(),
-                        sale.sold().place(),
-                        product(sale.sold()),
-                        items,
-                        items)
-                .execute(session));
     }
 
-    private static void write(Session session, GoodsGroup group, Flow flow, long blockTime) {
-        int more = flow.joined - flow.left;
-        Sql.of(
-                        "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since)"
-                                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON DUPLICATE KEY UPDATE items = items + ?, since = GREATEST(since, ?)",
-                        group.ref(),
-                        group.custodian(),
-                        group.addressee(),
-                        group.place(),
-                        group.status(),
-                        product(group),
-                        more,
-                        blockTime,
-                        more,
-                        flow.joined > 0 ? blockTime : 0)
-                .execute(session);
-        if (flow.left > 0) {
-            Sql.of("DELETE FROM rm_holding WHERE ? AND items <= 0", group.condition())
-                    .execute(session);
-        }
-        if (group.isOnTheWay()) {
-            ShipmentWriter shipments = new ShipmentWriter(session, group);
-            shipments.open(flow.joined, blockTime);
-            shipments.close(flow.left, flow.arrived ? blockTime : 0);
-        }
+    private void writeHoldings(Session session, Map<String, String> products, long blockTime) {
+        List<List<?>> rows = new ArrayList<>();
+        List<Sql> emptied = new ArrayList<>();
+        flows.forEach((group, flow) -> {
+            rows.add(List.of(
+                    group.ref(),
+                    group.custodian(),
+                    group.addressee(),
+                    group.place(),
+                    group.status(),
+                    products.getOrDefault(group.ref(), ""),
+                    flow.joined - flow.left,
+                    flow.joined > 0 ? blockTime : 0));
+            if (flow.left > 0) {
+                emptied.add(Sql.of("? AND items <= 0", group.condition()));
+            }
+        });
+        Sql.insert(
+                session,
+                "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since)",
+                rows,
+                " ON DUPLICATE KEY UPDATE items = items + VALUES(items), since = GREATEST(since, VALUES(since))");
+        Sql.delete(session, "rm_holding", emptied);
     }
 
-    private static Sql product(GoodsGroup group) {
-        return Sql.of("COALESCE((SELECT b.product_id FROM rm_batch b WHERE b.ref = ?), '')", group.ref());
+    private void writeSales(Session session, Map<String, String> products) {
+        List<List<?>> rows = new ArrayList<>();
+        sales.forEach((sale, items) -> rows.add(List.of(
+                sale.epochDay(),
+                sale.sold().ref(),
+                sale.sold().custodian(),
+                sale.sold().place(),
+                products.getOrDefault(sale.sold().ref(), ""),
+                items)));
+        Sql.insert(
+                session,
+                "INSERT INTO rm_sale (epoch_day, ref, custodian, place, product_id, items)",
+                rows,
+                " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");
     }
 }

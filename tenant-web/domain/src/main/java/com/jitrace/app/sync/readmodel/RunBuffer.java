@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,26 +52,33 @@ public final class RunBuffer {
 
     /** Reads the runs of many items with few queries. Without it, each span is read when it is first used. */
     public void preload(List<BatchItems> items) {
-        items.stream()
+        preload(items.stream()
                 .collect(Collectors.groupingBy(
                         BatchItems::batch,
-                        Collectors.flatMapping(some -> Run.Span.of(some).stream(), Collectors.toList())))
-                .forEach(this::preload);
+                        Collectors.flatMapping(some -> Run.Span.of(some).stream(), Collectors.toList()))));
     }
 
     /** @param spans in any order */
     public void preload(String ref, List<Run.Span> spans) {
-        Batch batch = batch(ref);
-        List<Run.Span> hulls = hulls(spans.stream()
-                .map(RunBuffer::withNeighbours)
-                .filter(span -> !batch.has(span))
-                .toList());
-        for (Run run : table.read(session, ref, hulls)) {
-            if (batch.stored.putIfAbsent(run.first(), run) == null) {
-                batch.present.put(run.first(), run);
+        preload(Map.of(ref, spans));
+    }
+
+    private void preload(Map<String, List<Run.Span>> spansByRef) {
+        Map<String, List<Run.Span>> missing = new TreeMap<>();
+        spansByRef.forEach((ref, spans) -> missing.put(
+                ref,
+                hulls(spans.stream()
+                        .map(RunBuffer::withNeighbours)
+                        .filter(span -> !batch(ref).has(span))
+                        .toList())));
+        for (RunTable.Row row : table.read(session, missing)) {
+            Batch batch = batch(row.ref());
+            if (batch.stored.putIfAbsent(row.run().first(), row.run()) == null) {
+                batch.present.put(row.run().first(), row.run());
             }
         }
-        hulls.forEach(hull -> batch.lastOfLoadedSpans.merge(hull.first(), hull.last(), Math::max));
+        missing.forEach((ref, hulls) ->
+                hulls.forEach(hull -> batch(ref).lastOfLoadedSpans.merge(hull.first(), hull.last(), Math::max)));
     }
 
     private static List<Run.Span> hulls(List<Run.Span> spans) {
@@ -124,24 +132,21 @@ public final class RunBuffer {
 
     /** Writes the rows that differ from the stored ones. */
     public void flush() {
-        batches.forEach(this::flush);
-    }
-
-    private void flush(String ref, Batch batch) {
-        List<Integer> gone = new ArrayList<>();
-        List<Run> different = new ArrayList<>();
-        for (int first : batch.changed) {
-            Run run = batch.present.get(first);
-            if (run == null) {
-                if (batch.stored.remove(first) != null) {
-                    gone.add(first);
+        List<RunTable.Row> gone = new ArrayList<>();
+        List<RunTable.Row> different = new ArrayList<>();
+        batches.forEach((ref, batch) -> {
+            for (int first : batch.changed) {
+                Run run = batch.present.get(first);
+                if (run == null) {
+                    Optional.ofNullable(batch.stored.remove(first))
+                            .ifPresent(old -> gone.add(new RunTable.Row(ref, old)));
+                } else if (!run.equals(batch.stored.put(first, run))) {
+                    different.add(new RunTable.Row(ref, run));
                 }
-            } else if (!run.equals(batch.stored.put(first, run))) {
-                different.add(run);
             }
-        }
-        batch.changed.clear();
-        table.delete(session, ref, gone);
-        table.store(session, ref, different);
+            batch.changed.clear();
+        });
+        table.delete(session, gone);
+        table.store(session, different);
     }
 }

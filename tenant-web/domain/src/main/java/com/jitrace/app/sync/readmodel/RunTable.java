@@ -7,6 +7,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -85,85 +86,115 @@ public enum RunTable {
 
     abstract ItemState state(ResultSet row) throws SQLException;
 
+    record Row(String ref, Run run) {}
+
+    private record BatchSpan(String ref, Run.Span span) {}
+
     /**
-     * The runs of a batch that overlap some spans, ascending, and perhaps others near them. Runs never overlap, so the only earlier run that can
-     * reach a span is the last one that begins before it.
+     * The runs that overlap some spans, and perhaps others near them; in any order, and some twice. Runs never overlap, so the only earlier run that
+     * can reach a span is the last one that begins before it. Batches with few spans, as in a shop's sales, share their queries.
      *
-     * @param spans ascending and disjoint
+     * @param spansByRef each ascending and disjoint
      */
+    List<Row> read(Session session, Map<String, List<Run.Span>> spansByRef) {
+        List<Row> rows = new ArrayList<>();
+        List<BatchSpan> few = new ArrayList<>();
+        spansByRef.forEach((ref, spans) -> {
+            List<BatchSpan> ofBatch =
+                    spans.stream().map(span -> new BatchSpan(ref, span)).toList();
+            if (spans.size() < SCATTERED_SPANS_MIN) {
+                few.addAll(ofBatch);
+            } else {
+                rows.addAll(readByHints(session, ref, ofBatch));
+            }
+        });
+        rows.addAll(select(session, few, some -> starts(session, some), Integer.MAX_VALUE));
+        return rows;
+    }
+
+    /** The same for one batch, ascending and each once. */
     List<Run> read(Session session, String ref, List<Run.Span> spans) {
-        if (spans.size() <= 1) {
-            return search(session, ref, spans);
-        }
-        Map<Run.Span, Integer> hinted = new LinkedHashMap<>();
-        spans.forEach(span -> hints.upTo(ref, span.first()).ifPresent(start -> hinted.put(span, start)));
-        NavigableMap<Integer, Run> runs = new TreeMap<>();
-        read(
+        return read(session, Map.of(ref, spans)).stream()
+                .map(Row::run)
+                .distinct()
+                .sorted(Comparator.comparingInt(Run::first))
+                .toList();
+    }
+
+    private Collection<Row> readByHints(Session session, String ref, List<BatchSpan> spans) {
+        Map<BatchSpan, Integer> hinted = new LinkedHashMap<>();
+        spans.forEach(one -> hints.upTo(ref, one.span().first()).ifPresent(start -> hinted.put(one, start)));
+        NavigableMap<Integer, Row> rows = new TreeMap<>();
+        select(
                         session,
-                        ref,
                         List.copyOf(hinted.keySet()),
                         some -> some.stream().map(hinted::get).toList(),
                         Integer.MAX_VALUE)
-                .forEach(run -> runs.put(run.first(), run));
-        List<Run.Span> missed = spans.stream()
-                .filter(span -> runs.subMap(hinted.getOrDefault(span, span.first() + 1), span.first() + 1)
-                        .isEmpty())
+                .forEach(row -> rows.put(row.run().first(), row));
+        List<BatchSpan> missed = spans.stream()
+                .filter(one -> {
+                    int end = one.span().first() + 1;
+                    return rows.subMap(hinted.getOrDefault(one, end), end).isEmpty();
+                })
                 .toList();
-        search(session, ref, missed).forEach(run -> runs.put(run.first(), run));
-        runs.keySet().forEach(start -> hints.note(ref, start, true));
-        return List.copyOf(runs.values());
+        search(session, ref, missed).forEach(row -> rows.put(row.run().first(), row));
+        rows.keySet().forEach(start -> hints.note(ref, start, true));
+        return rows.values();
     }
 
-    private List<Run> search(Session session, String ref, List<Run.Span> spans) {
-        Function<List<Run.Span>, List<?>> starts = some -> starts(session, ref, some);
+    private List<Row> search(Session session, String ref, List<BatchSpan> spans) {
+        Function<List<BatchSpan>, List<?>> starts = some -> starts(session, some);
         if (spans.size() >= SCATTERED_SPANS_MIN) {
             // one range is cheaper than a look-up for each span, if it has few runs
             int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
-            List<Run> all = read(
-                    session,
-                    ref,
-                    List.of(new Run.Span(
-                            spans.getFirst().first(), spans.getLast().last())),
-                    starts,
-                    rowsMax);
+            Run.Span hull = new Run.Span(
+                    spans.getFirst().span().first(), spans.getLast().span().last());
+            List<Row> all = select(session, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
             if (all.size() < rowsMax) {
                 return all;
             }
         }
-        return read(session, ref, spans, starts, Integer.MAX_VALUE);
+        return select(session, spans, starts, Integer.MAX_VALUE);
     }
 
-    private List<Run> read(
-            Session session,
-            String ref,
-            List<Run.Span> spans,
-            Function<List<Run.Span>, List<?>> startsOf,
-            int rowsPerQueryMax) {
-        List<Run> runs = new ArrayList<>();
+    private List<Row> select(
+            Session session, List<BatchSpan> spans, Function<List<BatchSpan>, List<?>> startsOf, int rowsPerQueryMax) {
+        List<Row> rows = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
-            List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
-            List<?> starts = startsOf.apply(some);
-            List<Sql> ranges = IntStream.range(0, some.size())
-                    .mapToObj(i -> Sql.of(
+            List<BatchSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            rows.addAll(Sql.of(
+                            "SELECT first_index, last_index, " + stateColumns + ", ref FROM " + table
+                                    + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
+                            ranges(some, startsOf.apply(some)),
+                            rowsPerQueryMax)
+                    .list(
+                            session,
+                            row -> new Row(row.getString("ref"), new Run(row.getInt(1), row.getInt(2), state(row)))));
+        }
+        return rows;
+    }
+
+    private static Sql ranges(List<BatchSpan> spans, List<?> starts) {
+        Map<String, List<Sql>> byRef = new LinkedHashMap<>();
+        for (int i = 0; i < spans.size(); i++) {
+            byRef.computeIfAbsent(spans.get(i).ref(), first -> new ArrayList<>())
+                    .add(Sql.of(
                             "first_index BETWEEN ? AND ?",
                             starts.get(i),
-                            some.get(i).last()))
-                    .toList();
-            runs.addAll(Sql.of(
-                            "SELECT first_index, last_index, " + stateColumns + " FROM " + table
-                                    + " FORCE INDEX (PRIMARY) WHERE ref = ? AND (?) ORDER BY first_index LIMIT ?",
-                            ref,
-                            Sql.joined(" OR ", ranges),
-                            rowsPerQueryMax)
-                    .list(session, row -> new Run(row.getInt(1), row.getInt(2), state(row))));
+                            spans.get(i).span().last()));
         }
-        return runs;
+        return Sql.joined(
+                " OR ",
+                byRef.entrySet().stream()
+                        .map(batch -> Sql.of("ref = ? AND (?)", batch.getKey(), Sql.joined(" OR ", batch.getValue())))
+                        .toList());
     }
 
     /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
-    private List<?> starts(Session session, String ref, List<Run.Span> spans) {
-        List<Sql> subqueries =
-                spans.stream().map(span -> startUpTo(ref, span.first())).toList();
+    private List<?> starts(Session session, List<BatchSpan> spans) {
+        List<Sql> subqueries = spans.stream()
+                .map(one -> startUpTo(one.ref(), one.span().first()))
+                .toList();
         if (spans.size() == 1) {
             return subqueries;
         }
@@ -207,25 +238,27 @@ public enum RunTable {
     }
 
     /** Stores runs, each in place of the one that begins with the same item. */
-    void store(Session session, String ref, List<Run> runs) {
-        SimilarRows rows = new SimilarRows();
-        for (Run run : runs) {
-            List<String> common = new ArrayList<>(values(run.state()));
-            common.add(ref);
-            rows.add(common, List.of(run.first(), run.last()));
+    void store(Session session, List<Row> rows) {
+        SimilarRows similar = new SimilarRows();
+        for (Row row : rows) {
+            List<String> common = new ArrayList<>(values(row.run().state()));
+            common.add(row.ref());
+            similar.add(common, List.of(row.run().first(), row.run().last()));
         }
-        rows.insert(
+        similar.insert(
                 session, "INSERT INTO " + table + " (" + stateColumns + ", ref, first_index, last_index)", replacing);
     }
 
-    void delete(Session session, String ref, List<Integer> firstIndices) {
-        firstIndices.forEach(index -> hints.note(ref, index, false));
-        for (int from = 0; from < firstIndices.size(); from += SPANS_PER_QUERY_MAX) {
-            Sql.of(
-                            "DELETE FROM " + table + " WHERE ref = ? AND first_index IN (?)",
-                            ref,
-                            firstIndices.subList(from, Math.min(firstIndices.size(), from + SPANS_PER_QUERY_MAX)))
-                    .execute(session);
-        }
+    void delete(Session session, List<Row> rows) {
+        rows.forEach(row -> hints.note(row.ref(), row.run().first(), false));
+        Sql.delete(
+                session,
+                table,
+                rows.stream()
+                        .map(row -> Sql.of(
+                                "ref = ? AND first_index = ?",
+                                row.ref(),
+                                row.run().first()))
+                        .toList());
     }
 }

@@ -46,9 +46,11 @@ final class RoutedGoods {
         this.control = control;
         this.subjects = subjects;
         this.runs = new RunBuffer(control, RunTable.ROUTING);
-        runs.preload(block.entries().stream()
+        List<BatchItems> named = block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
-                .toList());
+                .toList();
+        runs.preload(named);
+        subjects.preload(named.stream().map(BatchItems::batch).toList());
     }
 
     /** Applies a movement; returns the brand and the parties that it concerns. */

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The parties that hear of every entry about a batch, lot, unit, licence or authorisation; in one transaction on the control database. */
@@ -19,13 +21,27 @@ final class RoutedSubjects {
     }
 
     Set<String> of(String subject) {
-        if (!known.containsKey(subject)) {
-            flush();
+        preload(List.of(subject));
+        return Objects.requireNonNull(known.get(subject));
+    }
+
+    /** Reads the parties of many subjects by one query. */
+    void preload(List<String> subjects) {
+        List<String> unknown = subjects.stream()
+                .filter(subject -> !known.containsKey(subject))
+                .distinct()
+                .toList();
+        if (unknown.isEmpty()) {
+            return;
         }
-        return known.computeIfAbsent(
-                subject,
-                id -> Set.copyOf(Sql.of("SELECT party FROM routed_subject WHERE subject = ?", id)
-                        .texts(control)));
+        flush();
+        Map<String, Set<String>> found = Sql.of(
+                        "SELECT subject, party FROM routed_subject WHERE subject IN (?)", unknown)
+                .list(control, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toUnmodifiableSet())));
+        unknown.forEach(subject -> known.put(subject, found.getOrDefault(subject, Set.of())));
     }
 
     void add(String subject, Set<String> parties) {

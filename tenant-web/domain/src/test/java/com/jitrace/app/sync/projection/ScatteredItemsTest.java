@@ -77,6 +77,33 @@ class ScatteredItemsTest {
     }
 
     @Test
+    void salesOfManyProductsNeedNoMoreStatementsThanThoseOfTwo() {
+        Visibility seller = new Visibility(Set.of(BRAND), Set.of(BRAND), Set.of());
+        List<String> refs =
+                IntStream.range(10, 40).mapToObj(number -> "MAN" + number).toList();
+        write(seller, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
+        refs.forEach(ref -> write(seller, new Issue(ref, BRAND, 100, "8".repeat(32), PRODUCT, HASH)));
+        write(seller, new Release(ofEach(refs, 0, 99), Optional.empty(), Details.none()));
+        Details shop = Details.none().withPlace(Place.of("FR-ARA"));
+        write(seller, new Sell(ofEach(refs, 50, 50), shop));
+
+        long ofTwo = write(seller, new Sell(ofEach(refs.subList(0, 2), 51, 51), shop));
+        long ofMany = write(seller, new Sell(ofEach(refs.subList(2, 30), 51, 51), shop));
+
+        assertThat(ofMany).isLessThanOrEqualTo(ofTwo);
+        for (String ref : refs) {
+            List<Run> runs = DATABASES.of(ORGANISATION, session -> MODEL.runs(session, ref));
+            assertThat(runs).extracting(Run::count).containsExactly(50, 2, 48);
+        }
+    }
+
+    private static Goods ofEach(List<String> refs, int first, int last) {
+        return new Goods.Loose(refs.stream()
+                .map(ref -> new BatchItems(ref, Ranges.of(first, last)))
+                .toList());
+    }
+
+    @Test
     void anOrganisationThatMayNotSeeTheItemsHasNearlyNoWork() {
         assertThat(statementsOfTheSale(new Visibility(Set.of(STRANGER), Set.of(), Set.of())))
                 .isLessThan(10);
@@ -112,8 +139,10 @@ class ScatteredItemsTest {
 
     @Test
     void runsAreFoundAlthoughAnotherReadModelHasOtherOnes() {
-        List<Run.Span> asked = List.of(new Run.Span(50, 50), new Run.Span(150, 150));
-        for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 200)))) {
+        List<Run.Span> asked = IntStream.rangeClosed(1, 20)
+                .mapToObj(i -> new Run.Span(50 * i, 50 * i))
+                .toList();
+        for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 2_000)))) {
             empty();
             DATABASES.of(ORGANISATION, session -> {
                 RunBuffer written = new RunBuffer(session, RunTable.READ_MODEL);
@@ -128,7 +157,8 @@ class ScatteredItemsTest {
                 return assertThat(asked)
                         .flatMap(span -> read.within("0THER", span))
                         .extracting(run -> run.state().custodian())
-                        .containsExactly(BRAND, BRAND);
+                        .hasSameSizeAs(asked)
+                        .containsOnly(BRAND);
             });
         }
     }
