@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 @ApplicationScoped
 public class AwaitingProjection {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+    private static final Duration ROUTING_WAIT_MAX = Duration.ofMillis(100);
 
     private final ProjectionBarrier barrier;
     private final ChainGateway chain;
@@ -41,11 +42,14 @@ public class AwaitingProjection {
         }
     }
 
-    /** No submission is final before some web node has routed its block. The only validator has each block first, so it seldom needs to ask. */
-    long finalHeight() {
-        long routedHere = barrier.routedHeight();
-        return routedHere >= chain.head().height() && isOnlyValidator.getAsBoolean()
-                ? routedHere
+    /**
+     * No submission is final before some web node has routed its block. The only validator has each block first, so it asks only when its own routing
+     * takes long. The question costs a pooled connection two changes of its database.
+     */
+    long finalHeight() throws InterruptedException {
+        long head = chain.head().height();
+        return isOnlyValidator.getAsBoolean() && barrier.awaitRouting(head, ROUTING_WAIT_MAX)
+                ? head
                 : databases.readControl(session ->
                         session.find(ControlCursor.class, ControlCursor.ONLY).routedHeight());
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +33,9 @@ class ProjectionBarrier {
     /** A block for whose routing a request has waited in vain. */
     private long overdueHeight;
 
+    /** When a request first waited for the blocks that are being routed, by {@link System#nanoTime}. */
+    private OptionalLong routingAwaitedSince = OptionalLong.empty();
+
     long routedHeight() {
         synchronized (lock) {
             return routedHeight;
@@ -49,6 +53,7 @@ class ProjectionBarrier {
                 }
             });
             routedHeight = height;
+            routingAwaitedSince = OptionalLong.empty();
             lock.notifyAll();
         }
     }
@@ -69,6 +74,22 @@ class ProjectionBarrier {
         synchronized (lock) {
             stalled.add(organisation);
             lock.notifyAll();
+        }
+    }
+
+    /** Whether this block is routed in time. The time counts from the first request that waited, so a large block delays few. */
+    boolean awaitRouting(long height, Duration timeout) throws InterruptedException {
+        synchronized (lock) {
+            if (routedHeight >= height) {
+                return true;
+            }
+            long since = routingAwaitedSince.orElseGet(System::nanoTime);
+            routingAwaitedSince = OptionalLong.of(since);
+            long end = since + timeout.toNanos();
+            while (routedHeight < height && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(lock, end - System.nanoTime());
+            }
+            return routedHeight >= height;
         }
     }
 

@@ -12,6 +12,7 @@ import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.launcher.process.Deadline;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -63,7 +64,7 @@ class ProjectionBarrierTest {
     }
 
     @Test
-    void onlyANodeThatMayLackBlocksAsksTheDatabase() {
+    void onlyANodeThatMayLackBlocksAsksTheDatabase() throws InterruptedException {
         TestApplication application = TestApplication.running();
         OrganisationId brand = TestOrganisation.brand(application, "Two nodes").id();
         long head = application.the(ChainGateway.class).head().height();
@@ -76,6 +77,20 @@ class ProjectionBarrierTest {
                         .count(() -> application.the(AwaitingProjection.class).await(brand))
                         .statements())
                 .isEqualTo(application.count(() -> {}).statements());
+    }
+
+    @Test
+    void aRequestLearnsWhetherItsBlockWasRoutedInTime() throws Exception {
+        assertThat(barrier.awaitRouting(1, Duration.ofMillis(1))).isFalse();
+        barrier.routed(1, Map.of());
+
+        FutureTask<Boolean> routed = new FutureTask<>(() -> barrier.awaitRouting(2, Duration.ofHours(1)));
+        Thread request = Thread.ofPlatform().daemon().start(routed);
+        Deadline.await(
+                Duration.ofMinutes(1), () -> routed.isDone() || request.getState() == Thread.State.TIMED_WAITING);
+        barrier.routed(2, Map.of());
+
+        assertThat(routed.get()).isTrue();
     }
 
     private void shipToShop(long height) {
