@@ -15,8 +15,14 @@ import org.hibernate.Session;
 
 /** The rows of an outbox that are not final, refused or held, in the caller's transaction. Rows that share a signed batch change together. */
 record OpenRows(Session session) {
-    /** The {@code open_item} of an open row that does anything but sell one item. */
+    /** The {@code open_item} of an open row that does anything but sell items with one index. */
     static final int NO_SINGLE_ITEM = -1;
+
+    /** The {@code sold_ref} of a basket: a row that only sells, but items of several batches of codes. */
+    static final String SEVERAL_BATCHES = "*";
+
+    /** Searching the text of each basket for more batches would take longer than reading all baskets. */
+    private static final int SEARCHED_BATCHES_MAX = 20;
 
     private static final int DETAIL_CHARACTERS_MAX = 500;
     private static final String IS_OPEN = "state IN ('WAITING', 'SUBMITTED')";
@@ -74,8 +80,16 @@ record OpenRows(Session session) {
             ofBatch.accept(some.ranges().last());
         }
         List<Sql> wanted = new ArrayList<>(List.of(Sql.of("sold_ref = ''")));
-        ends.forEach((ref, hull) -> wanted.add(
-                Sql.of("sold_ref = ? AND sold_first <= ? AND sold_last >= ?", ref, hull.getMax(), hull.getMin())));
+        ends.forEach((ref, hull) -> wanted.add(Sql.of(
+                "sold_first <= ? AND sold_last >= ? AND (sold_ref = ? OR ?)",
+                hull.getMax(),
+                hull.getMin(),
+                ref,
+                Sql.of("sold_ref = ?", SEVERAL_BATCHES)
+                        .andIf(
+                                ends.size() <= SEARCHED_BATCHES_MAX,
+                                "statements LIKE ?",
+                                Sql.containing('"' + ref + '"')))));
         List<Sql> indexed = new ArrayList<>(List.of(Sql.of("open_item = ?", NO_SINGLE_ITEM)));
         ends.values().forEach(hull -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", hull.getMin(), hull.getMax())));
         return Sql.of(

@@ -74,8 +74,9 @@ public class OutboxRow {
     }
 
     private void noteSale(List<BatchItems> items) {
-        if (items.stream().map(BatchItems::batch).distinct().count() == 1) {
-            soldRef = items.getFirst().batch();
+        List<String> batches = items.stream().map(BatchItems::batch).distinct().toList();
+        if (!batches.isEmpty()) {
+            soldRef = batches.size() == 1 ? batches.getFirst() : OpenRows.SEVERAL_BATCHES;
             soldFirst = items.stream()
                     .mapToInt(some -> some.ranges().ranges().getFirst().first())
                     .min()

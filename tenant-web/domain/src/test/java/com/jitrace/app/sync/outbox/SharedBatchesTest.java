@@ -2,6 +2,7 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -9,6 +10,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
+import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
@@ -71,6 +73,53 @@ class SharedBatchesTest {
 
         assertThat(outbox.find(shop, back).orElseThrow().state()).isEqualTo(OutboxRow.State.FINAL);
         assertThat(sold()).isEmpty();
+    }
+
+    @Test
+    void basketsOfSeveralProductsShareABatchWithSingleSales() {
+        String other = anotherBatchInStock();
+        List<Long> sales = List.of(sellBasket(1, other, 2), sell(3), sellBasket(5, other, 5));
+        application.settle();
+
+        assertThat(sales).map(sale -> certified(sale).firstEntry()).containsExactly(0, 1, 2);
+        assertThat(sold()).containsExactly(1, 3, 5);
+    }
+
+    @Test
+    void aPendingBasketIsFoundByEachOfItsItemsAndNotByOtherGoods() {
+        String other = anotherBatchInStock();
+        sellBasket(1, other, 3);
+        sellBasket(7, other, 7);
+
+        List<Integer> found = List.of(
+                pending(channel.ref(), 1),
+                pending(other, 3),
+                pending(other, 7),
+                pending(other, 5),
+                pending("0THER", 1));
+        application.settle();
+
+        assertThat(found).containsExactly(1, 1, 1, 0, 0);
+    }
+
+    private String anotherBatchInStock() {
+        TestChannel other = TestChannel.of("Shared too");
+        other.ship(other.items(0, 9));
+        other.receive(other.items(0, 9));
+        return other.ref();
+    }
+
+    private long sellBasket(int item, String otherRef, int otherItem) {
+        Selection.OfRanges basket = new Selection.OfRanges(
+                List.of(channel.items(item, item), new Selection.Range(otherRef, otherItem, otherItem)));
+        return decide(new Sell(new Goods.Loose(basket.items()), details()));
+    }
+
+    private int pending(String ref, int item) {
+        List<BatchItems> asked = List.of(new BatchItems(ref, Ranges.of(item, item)));
+        return databases
+                .read(shop, session -> outbox.onTheirWay(session, asked, 10))
+                .size();
     }
 
     private long sell(int item) {
