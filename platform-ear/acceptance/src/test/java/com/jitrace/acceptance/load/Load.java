@@ -95,11 +95,12 @@ public final class Load {
             }
         }
         for (Question.Kind kind : Question.Kind.values()) {
-            List<Round> ofKind = rounds.stream()
-                    .filter(round -> round.kind() == kind)
+            List<Round> ofKind =
+                    rounds.stream().filter(round -> round.kind() == kind).toList();
+            Round median = ofKind.stream()
                     .sorted(Comparator.comparingDouble(Round::perSecond))
-                    .toList();
-            Round median = ofKind.get(ROUNDS / 2);
+                    .toList()
+                    .get(ROUNDS / 2);
             say("most." + kind.label(), "%.1f", median.perSecond());
             say(
                     "most." + kind.label() + ".rounds",
