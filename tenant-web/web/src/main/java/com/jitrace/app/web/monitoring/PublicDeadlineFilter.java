@@ -1,6 +1,7 @@
 package com.jitrace.app.web.monitoring;
 
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
+import com.jitrace.app.web.security.signin.ConsumerRequests;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -27,7 +28,7 @@ public class PublicDeadlineFilter implements Filter {
     public void doFilter(ServletRequest raw, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) raw;
-        if (request.getUserPrincipal() != null
+        if ((request.getUserPrincipal() != null && !ConsumerRequests.isOfScan(request))
                 || NOT_PUBLIC.matcher(request.getRequestURI()).lookingAt()) {
             chain.doFilter(request, response);
             return;

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import com.jitrace.app.organisation.factor.Assurances;
 import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SessionTrust;
 import com.jitrace.app.web.security.Sessions;
@@ -32,9 +33,16 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
     private final Sessions sessions;
     private final Assurances assurances;
     private final SigningOn signOn;
+    private final DatabaseDeadline.Limit limit;
 
     @Inject
-    CallerAuthentication(IdentityStoreHandler stores, Sessions sessions, Assurances assurances, SigningOn signOn) {
+    CallerAuthentication(
+            IdentityStoreHandler stores,
+            Sessions sessions,
+            Assurances assurances,
+            SigningOn signOn,
+            DatabaseDeadline.Limit limit) {
+        this.limit = limit;
         this.signOn = signOn;
         this.assurances = assurances;
         this.stores = stores;
@@ -50,12 +58,32 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
             caller.ifPresent(c -> sessions.begin(request, response, c.signedIn()));
             return caller.map(c -> admit(c, context)).orElse(AuthenticationStatus.SEND_FAILURE);
         }
+        return identify(request, context);
+    }
+
+    AuthenticationStatus identify(HttpServletRequest request, HttpMessageContext context) {
         try {
-            return byKeyOrSession(request, context);
+            return ConsumerRequests.isOfScan(request)
+                    ? withinDeadline(request, context)
+                    : byKeyOrSession(request, context);
         } catch (RuntimeException e) {
             // the container would answer 500 without a body
             request.setAttribute(SecurityFilter.CALLER_UNKNOWN, e);
             return context.doNothing();
+        }
+    }
+
+    /** While the database fails, a scan is answered like anybody's. */
+    private AuthenticationStatus withinDeadline(HttpServletRequest request, HttpMessageContext context) {
+        try (DatabaseDeadline deadline = limit.forReading()) {
+            try {
+                return byKeyOrSession(request, context);
+            } catch (RuntimeException e) {
+                if (!DatabaseDeadline.wasMissed()) {
+                    throw e;
+                }
+                return context.doNothing();
+            }
         }
     }
 

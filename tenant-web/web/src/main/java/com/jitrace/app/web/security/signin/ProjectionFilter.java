@@ -1,6 +1,7 @@
 package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.sync.projection.AwaitingProjection;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
@@ -24,7 +25,14 @@ public class ProjectionFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        user.who().ifPresent(who -> projection.await(who.organisation()));
+        try {
+            user.who().ifPresent(who -> projection.await(who.organisation()));
+        } catch (RuntimeException e) {
+            // only scans have a deadline here, and the chain answers those
+            if (!DatabaseDeadline.wasMissed()) {
+                throw e;
+            }
+        }
         chain.doFilter(request, response);
     }
 }

@@ -1,0 +1,72 @@
+package com.jitrace.app.web.security.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.factor.Assurances;
+import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.security.SecurityFilter;
+import com.jitrace.app.web.security.Sessions;
+import jakarta.security.enterprise.AuthenticationStatus;
+import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
+import jakarta.security.enterprise.identitystore.CredentialValidationResult;
+import jakarta.servlet.http.HttpServletRequest;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CallerAuthenticationIT {
+    private final TestApplication application = TestApplication.running();
+
+    @Test
+    void aScanDoesNotWaitForTheLookUpOfItsKey() {
+        assertThat(attributesAfterALookUpOf(120, "/api/v1/items/09506000134352/ABC"))
+                .isEmpty();
+        assertThat(attributesAfterALookUpOf(120, "/01/09506000134352/21/ABC")).isEmpty();
+    }
+
+    @Test
+    void otherRequestsWaitForIt() {
+        assertThat(attributesAfterALookUpOf(1, "/api/v1/sales")).containsExactly(SecurityFilter.KEY_REFUSED);
+    }
+
+    private List<Object> attributesAfterALookUpOf(int seconds, String path) {
+        List<Object> attributes = new ArrayList<>();
+        HttpServletRequest request = (HttpServletRequest) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {HttpServletRequest.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "getRequestURI" -> path;
+                    case "getHeader" -> "Bearer unknown";
+                    case "setAttribute" -> attributes.add(arguments[0]);
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
+        new CallerAuthentication(
+                        credential -> {
+                            application.the(Databases.class).readControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
+                            return CredentialValidationResult.INVALID_RESULT;
+                        },
+                        application.the(Sessions.class),
+                        application.the(Assurances.class),
+                        application.the(SigningOn.class),
+                        new DatabaseDeadline.Limit(Duration.ofMillis(300)))
+                .identify(request, new Nobody());
+        return attributes;
+    }
+
+    private static final class Nobody extends HttpMessageContextWrapper {
+        Nobody() {
+            super(null);
+        }
+
+        @Override
+        public AuthenticationStatus doNothing() {
+            return AuthenticationStatus.NOT_DONE;
+        }
+    }
+}
