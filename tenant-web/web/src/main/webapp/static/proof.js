@@ -34,6 +34,8 @@
     const {genesis} = await json('/chain/genesis');
     const answer = await json(location.pathname + '?format=json&lang=' + document.documentElement.lang
       + (region ? '&region=' + encodeURIComponent(region) : ''));
+    // while the database fails, an answer has neither item nor proof
+    if (!answer.item && !answer.proof && !['UNKNOWN', 'MISTYPED'].includes(answer.state)) throw Error('no proof at present');
     // a serial that leads to no item has no proof, which is not a wrong one
     if (answer.possibleRecalls || (answer.state === 'UNKNOWN' && !answer.proof)) {
       return {answer, found: {steps: [{id: 'code', result: 'none'}], facts: {}, proved: {}}, fits: false};

@@ -96,6 +96,16 @@ record ProofWalk(FreshBrand site, ProofTab tab) {
         });
         aWholeForgedChainDoesNotMatch(sold);
         theWordsOnThePageAreHeldAgainstTheProofToo(sold);
+        anAnswerWithoutTheDatabaseIsNotCalledWrong();
+    }
+
+    private void anAnswerWithoutTheDatabaseIsNotCalledWrong() {
+        Consumer<JsonObject> fromTheChain = answer -> List.of("item", "proof").forEach(answer::remove);
+        Said said = tab.check(
+                site.item("RECALLED"),
+                page -> page.route("**/*format=json*", route -> altered(route, fromTheChain)),
+                "");
+        assertThat(said.all()).isEqualTo("failed");
     }
 
     /** A forged chain with its own keys, signatures and genesis; only the hash of the genesis reveals it. */
