@@ -12,7 +12,7 @@
     @template.product(page)
   @else
     <section class="card" data-testid="product">
-      <h2>${text.say("page.typed")}</h2>
+      <h2>${text.say(page.state().equals("MISTYPED") ? "page.typed" : "fact.code")}</h2>
       @template.facts(page.facts())
     </section>
   @endif

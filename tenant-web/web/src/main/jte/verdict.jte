@@ -34,6 +34,9 @@
       <a href="#own-place">${text.say("place.offer.why")}</a>
     </form>
   @endif
+  @if(page.state().equals("UNAVAILABLE"))
+    <a class="button" href="${card.again()}" data-testid="again">${text.say("m.again")}</a>
+  @endif
   @if(card.isWarning())
     <a class="button" href="${card.report()}" data-testid="report-now">${text.say("page.report")}</a>
   @endif

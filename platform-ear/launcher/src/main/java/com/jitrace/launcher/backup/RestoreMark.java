@@ -95,7 +95,7 @@ public record RestoreMark(
                         : "It suspends API keys, people and connections until their administrators confirm them.");
         if (adopted.isPresent()) {
             say.accept("It keeps what the newer chain has certified, up to block "
-                    + adopted.get().last() + ": codes, sales, owners, thefts and recalls.");
+                    + adopted.get().last() + ": codes, sales, recalls, owners and their reports of theft.");
         } else if (laterEntries.isPresent()) {
             say.accept("It records again what the newer chain has of recalls (" + count("recall")
                     + ") and revocations (" + count("revoke") + "). Its other entries are lost.");

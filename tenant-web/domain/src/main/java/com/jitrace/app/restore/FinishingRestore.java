@@ -74,7 +74,9 @@ public class FinishingRestore {
                 inOwnDatabase(restore, organisation, gap);
             });
             databases.control(control -> {
-                gap.store(control);
+                if (restore.mayLoseChanges()) {
+                    gap.store(control);
+                }
                 restore.remove(control);
                 return true;
             });

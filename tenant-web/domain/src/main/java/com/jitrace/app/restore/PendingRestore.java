@@ -27,6 +27,11 @@ record PendingRestore(
         return adopted.isEmpty() && (compared ? !entries.isEmpty() : suspends);
     }
 
+    /** Marks and other details are not on the chain, so they may be lost even if no entry is. */
+    boolean mayLoseChanges() {
+        return suspends || adopted.isPresent() || losesEntries();
+    }
+
     /** Several restores without a start between them count as one, from the oldest backup. */
     static Optional<PendingRestore> read(Session control) {
         List<Long> restores = numbers(control, "restored");

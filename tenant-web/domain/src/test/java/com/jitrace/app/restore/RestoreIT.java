@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
@@ -23,6 +24,7 @@ import com.jitrace.app.goods.code.ExportingCodes;
 import com.jitrace.app.goods.code.FetchingCodeExports;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -420,6 +422,7 @@ class RestoreIT {
         TestOwner buyer = seller.another();
         seller.presentTo(buyer);
         TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        APPLICATION.settleAndPublish();
 
         run(dump);
         APPLICATION.forgetCaches();
@@ -442,17 +445,31 @@ class RestoreIT {
                 .contains(buyer.secret().publicKey().base64());
         assertThat(scans.look(label).verdict().state()).isEqualTo(State.SOLD);
         assertThat(HiddenCodes.of(TestCodes.of(younger.ref()).item(0))).isEqualTo(hidden);
-        assertThat(notesOn(label)).singleElement().asString().contains("such as lot, expiry or description");
+        assertThat(scanned(known.code(3)).headline()).endsWith("One check is still open.");
+        assertThat(notesOn(known.code(3))).singleElement().asString().contains("theft, copies or expiry");
+        asAdmin(reviewing::close);
+        assertThat(scanned(known.code(3)).colour()).isEqualTo("green");
+        assertThat(scanned(younger.code(1)).isGoodNews()).as("its lot is lost").isFalse();
+        assertThat(notesOn(label)).first().asString().contains("such as lot, expiry or description");
         assertThat(notesOn(known.code(3))).isEmpty();
         APPLICATION.settle();
         assertThat(column("SELECT DISTINCT state FROM outbox")).containsExactly("FINAL");
         assertThat(column("SELECT p.name FROM product p JOIN rm_product c USING (id, sheet_hash)"))
                 .containsExactlyInAnyOrder("Known", "GTIN " + brand.gtin(2));
+        TestChannel.certified(asAdmin(() ->
+                APPLICATION.the(RecordingMovements.class).record(new NameLot(younger.items(1, 1), TestChannel.LOT))));
+        assertThat(scanned(younger.code(1)).colour()).isEqualTo("green");
     }
 
     @Test
     void withoutANewerChainPagesAndOwnersAreToldWhatMayBeMissing() throws Exception {
-        TestOwner owner = OwnerScenes.registers(released(brand.product("Owned")).code(0));
+        TestChannel goods = released(brand.product("Owned"));
+        TestOwner owner = OwnerScenes.registers(goods.code(0));
+        restore(true, Optional.empty());
+        scans.readRestores();
+        assertThat(scanned(goods.code(1)).colour())
+                .as("a move to another machine loses nothing")
+                .isEqualTo("green");
         try (TestPushService service = new TestPushService(Duration.ZERO)) {
             TestPushService.Device phone =
                     service.subscribe(APPLICATION.the(PushIdentity.class).publicKey());
@@ -468,6 +485,7 @@ class RestoreIT {
 
             assertThat(phone.take()).singleElement().asString().contains("reported it stolen, do that again");
             assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
+            assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(State.OPEN);
         }
     }
 
@@ -490,6 +508,12 @@ class RestoreIT {
                         .the(RecordingMovements.class)
                         .record(new SellGoods(goods.items(index, index), TestChannel.HAMBURG))))
                 .isInstanceOf(Recorded.Waiting.class);
+    }
+
+    private Wording scanned(String code) {
+        return new Wording(
+                scans.check(Optional.empty(), code, Optional.of("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
+                Texts.in(Language.ENGLISH));
     }
 
     private List<String> notesOn(String code) {

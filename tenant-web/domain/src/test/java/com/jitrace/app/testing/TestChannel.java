@@ -73,6 +73,10 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
         return channel;
     }
 
+    public TestChannel withAnotherProduct(String name) {
+        return of(name, brand, shop);
+    }
+
     public <T> T asBrand(Supplier<T> work) {
         return brand.as(Role.BRAND_ADMIN, work);
     }

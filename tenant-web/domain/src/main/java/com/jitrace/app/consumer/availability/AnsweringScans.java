@@ -5,32 +5,32 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.hibernate.JDBCException;
 
 /** Gives consumers and owners their verdicts, also while the database fails and after a restore. */
 @ApplicationScoped
 public class AnsweringScans {
-    private volatile List<RestoreGap> gaps = List.of();
+    private static final Logger LOG = Logger.getLogger(AnsweringScans.class.getName());
 
     private final Verifying verifying;
     private final ChainVerdicts fromChain;
-    private final Databases databases;
+    private final RestoreNotes notes;
 
     @Inject
-    AnsweringScans(Verifying verifying, ChainVerdicts fromChain, Databases databases) {
+    AnsweringScans(Verifying verifying, ChainVerdicts fromChain, RestoreNotes notes) {
         this.verifying = verifying;
         this.fromChain = fromChain;
-        this.databases = databases;
+        this.notes = notes;
     }
 
     /** Call it at the start, once a restore is finished. No restore happens while a node runs. */
     public void readRestores() {
-        gaps = databases.readControl(RestoreGap::newestFirst);
+        notes.readGaps();
     }
 
     /** Like {@link Verifying#check}. */
@@ -48,7 +48,7 @@ public class AnsweringScans {
     public ProvableVerdict look(String code) {
         ProvableVerdict answer = verifying.look(code);
         return new ProvableVerdict(
-                withRestoreNote(answer.verdict(), gap -> gap.isRecent(answer.verdict())),
+                notes.addTo(answer.verdict(), gap -> gap.isRecent(answer.verdict())),
                 answer.ground(),
                 answer.checked());
     }
@@ -64,17 +64,14 @@ public class AnsweringScans {
     }
 
     private Verdict completed(Optional<String> gtin, Verdict verdict) {
-        return verdict.state() == State.UNAVAILABLE
-                ? fromChain.of(gtin, verdict)
-                : withRestoreNote(verdict, gap -> true);
-    }
-
-    private Verdict withRestoreNote(Verdict verdict, Predicate<RestoreGap> told) {
-        return gaps.stream()
-                .filter(told)
-                .flatMap(gap -> gap.noteOn(verdict).stream())
-                .findFirst()
-                .map(note -> verdict.with(verdict.state(), note))
-                .orElse(verdict);
+        if (verdict.state() == State.UNAVAILABLE) {
+            return fromChain.of(gtin, verdict);
+        }
+        try {
+            return notes.addTo(verdict, gap -> true);
+        } catch (JDBCException e) {
+            LOG.log(Level.WARNING, "a scan is answered without the database: {0}", e.toString());
+            return fromChain.of(gtin, verdict);
+        }
     }
 }

@@ -34,6 +34,10 @@ record ChainItem(ChainGateway chain, String ref, CanonicalJson batch, CanonicalJ
         return fields.optionalText("s").orElse("");
     }
 
+    boolean hasLot() {
+        return fields.optionalText("lot").isPresent();
+    }
+
     boolean isStolen() {
         return fields.texts("f").contains("stolen");
     }

@@ -3,35 +3,34 @@ package com.jitrace.app.consumer.availability;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Says what this node's chain knows against an item while its database fails. It never gives good news, because the database may know more. */
+/** Says what this node's chain and memory know against an item while its database fails. It never gives good news, because the database may know more. */
 @ApplicationScoped
 class ChainVerdicts {
     private static final Logger LOG = Logger.getLogger(ChainVerdicts.class.getName());
 
     private final ChainGateway chain;
-    private final CodeLookup codeLookup;
+    private final WarnedBatches warned;
 
     @Inject
-    ChainVerdicts(ChainGateway chain, CodeLookup codeLookup) {
+    ChainVerdicts(ChainGateway chain, WarnedBatches warned) {
         this.chain = chain;
-        this.codeLookup = codeLookup;
+        this.warned = warned;
     }
 
     /** @param asked gives the code and the time */
     Verdict of(Optional<String> gtin, Verdict asked) {
         try {
             return Code.read(asked.code())
-                    .flatMap(code -> find(gtin, code))
-                    .map(item -> judge(asked, item))
+                    .flatMap(code -> judge(gtin, code, asked))
                     .orElseGet(() -> unavailable(asked));
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "the chain could not answer in place of the database: {0}", e.toString());
@@ -39,19 +38,20 @@ class ChainVerdicts {
         }
     }
 
-    private Optional<ChainItem> find(Optional<String> gtin, Code code) {
+    private Optional<Verdict> judge(Optional<String> gtin, Code code, Verdict asked) {
         Optional<IssuedItem> issued;
         try {
-            issued = codeLookup.locate(code);
+            issued = warned.locate(code);
         } catch (RuntimeException e) {
             LOG.log(Level.FINE, "the batch's key is not in memory, so only recalls of all its items are found", e);
-            return ChainItem.read(chain, code.ref(), Optional.empty());
+            return ChainItem.read(chain, code.ref(), Optional.empty()).map(batch -> judge(asked, batch, false));
         }
         return issued.filter(item -> gtin.map(item.gtin().value()::equals).orElse(true))
-                .flatMap(item -> ChainItem.read(chain, item.ref(), Optional.of(item.index())));
+                .flatMap(item -> ChainItem.read(chain, item.ref(), Optional.of(item.index()))
+                        .map(recorded -> judge(asked, recorded, warned.isLost(item))));
     }
 
-    private static Verdict judge(Verdict asked, ChainItem item) {
+    private static Verdict judge(Verdict asked, ChainItem item, boolean markedAsLost) {
         Optional<Verdict.Recall> recall =
                 item.recallScope().map(scope -> asked.recall().orElseGet(() -> new Verdict.Recall(scope, "", "", "")));
         Verdict known = withoutItem(asked, item.brand(), recall);
@@ -59,12 +59,14 @@ class ChainVerdicts {
             return known.with(State.RECALLED, status("recalled"));
         } else if (item.isStolen()) {
             return known.with(State.STOLEN, status("stolen"));
+        } else if (Set.of("cancelled", "destroyed").contains(item.status())) {
+            return known.with(State.CANCELLED, status(item.status()));
+        } else if (markedAsLost) {
+            return known.with(State.MISMATCH, status("lost"));
         }
-        return switch (item.status()) {
-            case "cancelled", "destroyed" -> known.with(State.CANCELLED, status(item.status()));
-            case "sold", "owned" -> unavailable(asked).with(State.UNAVAILABLE, status("sold"));
-            default -> unavailable(asked);
-        };
+        return Set.of("sold", "owned").contains(item.status())
+                ? unavailable(asked).with(State.UNAVAILABLE, status("sold"))
+                : unavailable(asked);
     }
 
     private static Verdict.Reason status(String word) {

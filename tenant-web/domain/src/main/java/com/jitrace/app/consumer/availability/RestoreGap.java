@@ -59,18 +59,23 @@ public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, S
         }
         return note(
                 Wording.DETAILS_LOST,
-                (recent && incomplete.contains(verdict.item().get().productId()))
-                        || verdict.events().stream()
-                                .anyMatch(event -> backupAt < event.blockTime() && event.blockTime() <= restoredAt));
+                (recent && incomplete.contains(verdict.item().get().productId())) || hasStepOf(verdict));
+    }
+
+    boolean hasStepOf(Verdict verdict) {
+        return verdict.events().stream()
+                .anyMatch(event -> backupAt < event.blockTime() && event.blockTime() <= restoredAt);
+    }
+
+    Verdict.Reason note(String detail) {
+        return new Verdict.Reason(
+                Verdict.Question.STATUS,
+                Verdict.Answer.NOT_CHECKED,
+                detail,
+                TimeZones.day(backupAt, "").toString());
     }
 
     private Optional<Verdict.Reason> note(String detail, boolean applies) {
-        return applies
-                ? Optional.of(new Verdict.Reason(
-                        Verdict.Question.STATUS,
-                        Verdict.Answer.NOT_CHECKED,
-                        detail,
-                        TimeZones.day(backupAt, "").toString()))
-                : Optional.empty();
+        return applies ? Optional.of(note(detail)) : Optional.empty();
     }
 }

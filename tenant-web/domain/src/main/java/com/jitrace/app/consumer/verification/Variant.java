@@ -137,6 +137,8 @@ record Variant(String key, String colour) {
             return new Variant("OPEN.stale", "blue");
         } else if (verdict.isSaid(VerdictRules.PARTNER_ENDED)) {
             return new Variant("OPEN.partner-ended", "blue");
+        } else if (verdict.mayLackWarning()) {
+            return new Variant("OPEN.restored", "blue");
         }
         return TagRules.invitation(verdict).orElse(verdict.place().isEmpty() ? ON_RECORD : NO_PLACES);
     }

@@ -81,6 +81,11 @@ public record Verdict(
                 PackReasons.NONE);
     }
 
+    /** Whether a restore may have lost something that speaks against the item. */
+    public boolean mayLackWarning() {
+        return isSaid(Wording.RECORDS_LOST) || isSaid(Wording.WARNINGS_LOST);
+    }
+
     /** Whether it was given without the database. */
     public boolean isWithoutDatabase() {
         return state == State.UNAVAILABLE || (item.isEmpty() && product.isEmpty() && !brand.isEmpty());

@@ -20,6 +20,7 @@ public final class Wording {
     public static final String RECORDS_LOST = "status.records-lost";
 
     public static final String DETAILS_LOST = "status.details-lost";
+    public static final String WARNINGS_LOST = "status.warnings-lost";
 
     private static final int COMPARISON_PLACE = 4;
 
@@ -60,6 +61,7 @@ public final class Wording {
     /** Whether nothing speaks against the item, although the answer is not green. */
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
+                && !verdict.mayLackWarning()
                 && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN, Variant.SUPPLIED)
                         .contains(variant);
     }
@@ -105,7 +107,7 @@ public final class Wording {
     }
 
     static boolean isOfRestore(Verdict.Reason reason) {
-        return reason.detail().equals(RECORDS_LOST) || reason.detail().equals(DETAILS_LOST);
+        return List.of(RECORDS_LOST, DETAILS_LOST, WARNINGS_LOST).contains(reason.detail());
     }
 
     /** What backs the owner's registration, as a sentence. */
@@ -129,7 +131,7 @@ public final class Wording {
     /** The second part: what this means, and what to do. */
     public String advice() {
         if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
-            return text.say("verdict.RECALLED.general", verdict.brand());
+            return text.say("verdict.RECALLED.general.text", verdict.brand());
         } else if (verdict.state() != State.SOLD) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values());
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {

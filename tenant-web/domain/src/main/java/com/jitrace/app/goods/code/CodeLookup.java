@@ -135,6 +135,13 @@ public class CodeLookup {
                 .map(batch -> locate(batch, List.of(code)).get(code));
     }
 
+    /** Finds the items of one batch later, without the database. It holds the batch's key in memory for as long as it is kept. */
+    public Optional<Function<Code, Optional<IssuedItem>>> locator(Session session, OrganisationId brand, String ref) {
+        return batches.of(session, brand, ref)
+                .map(batch ->
+                        code -> Optional.ofNullable(locate(batch, List.of(code)).get(code)));
+    }
+
     /** The items of many codes; codes that were never issued are left out. */
     public Map<Code, IssuedItem> locate(Collection<Code> codes) {
         Map<String, List<Code>> byRef = codes.stream().distinct().collect(Collectors.groupingBy(Code::ref));

@@ -64,6 +64,19 @@ public record GoodsMarks(Session session) {
                 .getFirst());
     }
 
+    /** The lost and stolen items by batch. */
+    public Map<String, List<Run.Span>> newestLostRanges(int rangesMax) {
+        return Sql.of("? ORDER BY m.id DESC LIMIT ?", lostItems(), rangesMax)
+                .list(
+                        session,
+                        row -> new Pieces.Stretch(
+                                row.getString("ref"),
+                                new Run.Span(row.getInt("first_index"), row.getInt("last_index"))))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())));
+    }
+
     /** The losses of which some items are not found yet. */
     public List<MarkedGoods> losses() {
         return where(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')"));

@@ -21,6 +21,8 @@ public enum WorkKind {
     CHORES(3, 1, Duration.ZERO),
     MAIL(1, 1, Duration.ofMinutes(10)),
     ACCOUNTS(1, 1, Duration.ZERO),
+    /** Loads what scans need while the database fails. */
+    WARNINGS(1, 1, Duration.ZERO),
     /** Finds the organisations whose chores are due. */
     SCHEDULE(1, 1, Duration.ZERO);
 
@@ -73,7 +75,7 @@ public enum WorkKind {
 
     /** Whether it is done for the whole installation every few seconds, without being woken. */
     boolean isPeriodic() {
-        return this == MAIL || this == ACCOUNTS || this == SCHEDULE;
+        return this == MAIL || this == ACCOUNTS || this == WARNINGS || this == SCHEDULE;
     }
 
     /** Whether an organisation gets a further turn beside one that is over its budget: a subscriber may hang in a partner's database. */

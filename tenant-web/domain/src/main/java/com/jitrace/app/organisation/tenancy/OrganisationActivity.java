@@ -85,6 +85,15 @@ public class OrganisationActivity {
         });
     }
 
+    /** Those whose database may have changed within the last few minutes. */
+    public List<OrganisationId> recentlyUsedBrands() {
+        return databases.readControl(session -> Sql.of(
+                        "SELECT o.id FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE a.used_until > ? AND o.kind = ?",
+                        clock.millis(),
+                        Organisation.Kind.BRAND.name())
+                .list(session, row -> new OrganisationId(row.getString(1))));
+    }
+
     /** Makes every organisation due. */
     static void markAll(Session control) {
         Sql.of(

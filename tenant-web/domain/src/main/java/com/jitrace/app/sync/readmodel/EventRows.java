@@ -206,4 +206,12 @@ public record EventRows(Session session) {
                         row.getLong(25),
                         row.getLong(26));
     }
+
+    /** The refs of the organisation's batches of which some item has such a step, newest first. Unlike EXISTS, the subquery cannot become a scan of all steps. */
+    public List<String> ownBatchesWith(String act) {
+        return Sql.of(
+                        "SELECT b.ref FROM rm_batch b WHERE (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_act) WHERE e.ref = b.ref AND e.act = ? LIMIT 1) ORDER BY b.leaf_index DESC",
+                        act)
+                .texts(session);
+    }
 }

@@ -14,17 +14,11 @@ public record RecalledItems(ReadModel model, Session session) {
 
     /** The indexes by batch; batches without a recalled item are left out. */
     public Map<String, BitSet> of(List<String> refs) {
-        Map<String, List<String>> targets = model.recallsInForce(session).stream()
-                .map(RecallFlag::target)
-                .collect(Collectors.groupingBy(
-                        RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
+        Map<String, List<String>> targets = targetsByScope();
         Map<String, BitSet> all = new HashMap<>();
         if (targets.isEmpty()) {
             return all;
         }
-        List<String> units = targets.getOrDefault("unit", List.of()).stream()
-                .flatMap(unit -> new Units(session).within(unit).stream())
-                .toList();
         Sql.of(
                         "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) FROM rm_batch b JOIN rm_recall c"
                                 + " ON c.lifted_at = 0 AND c.target IN (b.ref, b.product_id) WHERE b.ref IN (?)"
@@ -32,10 +26,37 @@ public record RecalledItems(ReadModel model, Session session) {
                         refs,
                         refs,
                         targets.getOrDefault("lot", List.of()),
-                        units)
+                        units(targets))
                 .list(session, row -> new Stretch(row.getString(1), row.getInt(2), row.getInt(3)))
                 .forEach(range ->
                         all.computeIfAbsent(range.ref(), ref -> new BitSet()).set(range.first(), range.last() + 1));
         return all;
+    }
+
+    /** The refs of batches with items that are recalled singly, by their lot or by their unit. */
+    public List<String> partlyRecalledBatches() {
+        Map<String, List<String>> targets = targetsByScope();
+        return targets.isEmpty()
+                ? List.of()
+                : Sql.of(
+                                "SELECT ref FROM rm_batch WHERE ref IN (?)"
+                                        + " UNION SELECT ref FROM rm_run WHERE lot IN (?) GROUP BY lot, ref UNION SELECT ref FROM rm_run WHERE unit IN (?)",
+                                targets.getOrDefault("items", List.of()),
+                                targets.getOrDefault("lot", List.of()),
+                                units(targets))
+                        .texts(session);
+    }
+
+    private Map<String, List<String>> targetsByScope() {
+        return model.recallsInForce(session).stream()
+                .map(RecallFlag::target)
+                .collect(Collectors.groupingBy(
+                        RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
+    }
+
+    private List<String> units(Map<String, List<String>> targets) {
+        return targets.getOrDefault("unit", List.of()).stream()
+                .flatMap(unit -> new Units(session).within(unit).stream())
+                .toList();
     }
 }

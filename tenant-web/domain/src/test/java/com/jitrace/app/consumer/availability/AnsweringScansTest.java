@@ -5,44 +5,120 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsName;
+import com.jitrace.app.goods.mark.MarkingGoods;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.background.Turn;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.testing.DatabaseOutage;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Scope;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AnsweringScansTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
     @Test
     void aTheftAndASaleAreToldWithoutTheDatabase() throws SQLException {
         TestChannel channel = TestChannel.of("Stolen in an outage");
         TestOwner robbed = OwnerScenes.registers(channel.code(0));
         TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
         TestOwner owner = OwnerScenes.registers(channel.code(1));
-        TestApplication.running().settleAndPublish();
-        TestApplication.running().clock().move(Duration.ofSeconds(2));
+        APPLICATION.settleAndPublish();
+        APPLICATION.clock().move(Duration.ofSeconds(2));
 
         try (DatabaseOutage outage = new DatabaseOutage(channel.brand().id())) {
-            assertThat(scan(robbed).headline()).isEqualTo("Reported lost or stolen.");
-            assertThat(scan(owner).colour()).isEqualTo("grey");
-            assertThat(scan(owner).notes()).containsExactly("The item is recorded as sold.");
+            assertThat(scan(robbed.code()).headline()).isEqualTo("Reported lost or stolen.");
+            assertThat(scan(owner.code()).colour()).isEqualTo("grey");
+            assertThat(scan(owner.code()).notes()).containsExactly("The item is recorded as sold.");
         }
     }
 
-    private static Wording scan(TestOwner owner) {
+    @Test
+    void aNodeThatNobodyHasAskedWarnsOfSingleItems() throws Exception {
+        TestChannel singly = TestChannel.unshared("Unscanned");
+        TestChannel byLot = singly.withAnotherProduct("Recalled by lot");
+        TestChannel marked = singly.withAnotherProduct("Taken from a lorry");
+        TestOwner robbed = OwnerScenes.registers(
+                singly.withAnotherProduct("Taken from its owner").code(0));
+        APPLICATION.clock().move(Duration.ofMinutes(3));
+        loadWarnings();
+
+        recall(singly, new Scope.OfItems(List.of(new BatchItems(singly.ref(), Ranges.of(0, 0)))));
+        recall(
+                byLot,
+                byLot.asBrand(() ->
+                                APPLICATION.the(Recalling.class).named(TestChannel.LOT, Optional.of(byLot.product())))
+                        .getFirst());
+        mark(marked, GoodsMark.STOLEN);
+        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        APPLICATION.settleAndPublish();
+        List<String> codes = List.of(singly.code(0), byLot.code(0), marked.code(0), robbed.code(), marked.code(1));
+
+        assertThat(statesInAnOutage(singly, codes))
+                .containsExactly(State.RECALLED, State.RECALLED, State.MISMATCH, State.STOLEN, State.UNAVAILABLE);
+
+        mark(marked, GoodsMark.NONE);
+
+        assertThat(statesInAnOutage(singly, List.of(marked.code(0)))).containsExactly(State.UNAVAILABLE);
+    }
+
+    private static List<State> statesInAnOutage(TestChannel channel, List<String> codes) throws Exception {
+        APPLICATION.clock().move(LoadingWarnings.ROUND_EACH);
+        loadWarnings();
+        APPLICATION.forgetCaches();
+        APPLICATION.clock().move(Duration.ofSeconds(2));
+        try (DatabaseOutage outage = new DatabaseOutage(channel.brand().id())) {
+            return codes.stream().map(code -> scan(code).verdict().state()).toList();
+        }
+    }
+
+    /** The turn's own clock stands still, so it loads all that are due. */
+    private static void loadWarnings() {
+        APPLICATION
+                .the(LoadingWarnings.class)
+                .takeTurn(new Turn(WorkRunner.INSTALLATION, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
+    }
+
+    private static void mark(TestChannel goods, GoodsMark mark) {
+        GoodsName first = new GoodsName(GoodsName.Kind.CODES, goods.code(0));
+        assertThat(goods.asBrand(() -> APPLICATION.the(MarkingGoods.class).mark(first, mark, "")))
+                .isInstanceOf(MarkingGoods.Marked.class);
+    }
+
+    private static void recall(TestChannel goods, Scope scope) {
+        Recalling.Asked asked = (Recalling.Asked) goods.asBrand(
+                () -> APPLICATION.the(Recalling.class).ask(List.of(scope), new RecallNotice("Glass", "Bring it back")));
+        APPLICATION.as(
+                goods.brand().anotherPerson(Role.BRAND_ADMIN),
+                () -> APPLICATION.the(TwoPersons.class).decide(asked.approvalId(), true));
+        APPLICATION.settle();
+    }
+
+    private static Wording scan(String code) {
         return new Wording(
-                TestApplication.running()
+                APPLICATION
                         .the(AnsweringScans.class)
-                        .check(
-                                Optional.empty(),
-                                owner.code(),
-                                Optional.empty(),
-                                Visit.of("GET", "192.0.2.1", header -> null)),
+                        .check(Optional.empty(), code, Optional.empty(), Visit.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 }

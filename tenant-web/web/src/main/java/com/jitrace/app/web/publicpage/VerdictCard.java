@@ -41,6 +41,13 @@ public final class VerdictCard {
         return wording.isMeantForOtherRegion();
     }
 
+    /** The address of this page. */
+    public String again() {
+        return asked.region()
+                .map(asked::forRegion)
+                .orElseGet(() -> asked.address().path() + "?" + asked.kept());
+    }
+
     /** The address of the report form. */
     public String report() {
         return "/report" + asked.address().path() + "?" + asked.kept();

@@ -23,6 +23,8 @@ class VerdictCardTest {
     @CsvSource({
         "OPEN,     place.not-asked,       blue,  green, place,  On record",
         "OPEN,     status.partner-ended,  blue,  blue,  none,   Dealer no longer authorised",
+        "OPEN,     status.warnings-lost,  blue,  blue,  none,   One check open",
+        "SOLD,     status.records-lost,   blue,  blue,  none,   Sold",
         "OPEN,     history.public,        grey,  grey,  none,   Shown in public",
         "MISMATCH, place.other-region,    blue,  blue,  shop,   Meant for another region",
         "MISMATCH, place.elsewhere,       blue,  blue,  shop,   Meant for another market",

@@ -39,7 +39,7 @@ class WithoutDatabaseIT {
             }
             HostReply sound = HostReply.get("/c/" + some.code(1));
             assertThat(sound.status()).isEqualTo(503);
-            assertThat(sound.text()).contains("Retry-After: ", "We cannot check right now");
+            assertThat(sound.text()).contains("Retry-After: ", "We cannot check right now", ">Try again</a>");
             assertThat(some.state(1)).isEqualTo("UNAVAILABLE");
             assertThat(ApiClient.VISITOR
                             .get("items/" + some.gtin() + "/" + some.code(1) + "/owner")
