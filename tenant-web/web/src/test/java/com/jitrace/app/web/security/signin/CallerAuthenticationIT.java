@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.Sessions;
+import com.jitrace.app.web.testing.ApiClient;
 import jakarta.security.enterprise.AuthenticationStatus;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
 import jakarta.security.enterprise.identitystore.CredentialValidationResult;
@@ -18,10 +19,17 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class CallerAuthenticationIT {
     private final TestApplication application = TestApplication.running();
+
+    /** The settings of sessions are read once, and must have the server's address. */
+    @BeforeAll
+    static void startTheServer() {
+        ApiClient.VISITOR.read("owner-messages/push-key");
+    }
 
     @Test
     void aScanDoesNotWaitForTheLookUpOfItsKey() {
