@@ -22,6 +22,7 @@ public final class RestoreWalk {
             assertThat(visitor.page().getByTestId("restored")).containsText("ask your administrator");
             Page page = desk.follow("missing or suspended after the restore").page();
             assertThat(page.getByTestId("restored")).containsText("may be missing");
+            assertThat(page.getByTestId("restored")).containsText("no green answer");
             assertThat(page.getByTestId("suspended")).containsText("API key");
             assertThat(lostRow(page, recalledBatch)).containsText("Kept");
             assertThat(lostRow(page, "Sold")).containsText("Kept");

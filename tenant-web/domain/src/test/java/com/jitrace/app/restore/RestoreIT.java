@@ -486,6 +486,11 @@ class RestoreIT {
             assertThat(phone.take()).singleElement().asString().contains("reported it stolen, do that again");
             assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
             assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(State.OPEN);
+            assertThat(scanned(goods.code(2)).earlierChecks()).isEmpty();
+            APPLICATION.clock().move(Duration.ofSeconds(1));
+            assertThat(scanned(released(goods.product()).code(0)).colour())
+                    .as("ordered after the restore")
+                    .isEqualTo("green");
         }
     }
 

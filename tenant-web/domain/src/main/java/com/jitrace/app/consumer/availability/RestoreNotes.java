@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.availability;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -24,12 +25,14 @@ class RestoreNotes {
     private final Databases databases;
     private final RestoreReviews reviews;
     private final ChainGateway chain;
+    private final CodeLookup codeLookup;
 
     @Inject
-    RestoreNotes(Databases databases, RestoreReviews reviews, ChainGateway chain) {
+    RestoreNotes(Databases databases, RestoreReviews reviews, ChainGateway chain, CodeLookup codeLookup) {
         this.databases = databases;
         this.reviews = reviews;
         this.chain = chain;
+        this.codeLookup = codeLookup;
     }
 
     void readGaps() {
@@ -38,7 +41,10 @@ class RestoreNotes {
 
     /** Throws if the brand's database fails. */
     Verdict addTo(Verdict verdict, Predicate<RestoreGap> told) {
-        List<RestoreGap> chosen = gaps.stream().filter(told).toList();
+        List<RestoreGap> chosen = gaps.stream()
+                .filter(told)
+                .filter(gap -> verdict.item().map(item -> concerns(gap, item)).orElse(true))
+                .toList();
         Verdict noted = chosen.stream()
                 .flatMap(gap -> gap.noteOn(verdict).stream())
                 .findFirst()
@@ -53,6 +59,10 @@ class RestoreNotes {
                         .findFirst())
                 .map(gap -> with(noted, gap.note(Wording.WARNINGS_LOST)))
                 .orElse(noted);
+    }
+
+    private boolean concerns(RestoreGap gap, IssuedItem item) {
+        return gap.incomplete().contains(item.productId()) || !codeLookup.isOrderedAfter(item, gap.restoredAt());
     }
 
     /** Marks of stolen goods and copied codes are not on the chain, so only the brand knows which items had one. */

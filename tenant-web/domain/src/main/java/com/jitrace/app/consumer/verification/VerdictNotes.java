@@ -35,6 +35,8 @@ final class VerdictNotes {
         registration().ifPresent(notes::add);
         verdict.reasons().stream()
                 .filter(reason -> Wording.isOfRestore(reason) || verdict.state() == State.UNAVAILABLE)
+                .filter(reason -> !(reason.detail().equals(Wording.WARNINGS_LOST)
+                        && wording.colour().equals("red")))
                 .forEach(reason -> notes.add(wording.why(reason)));
         verdict.label().possibleRecalls().forEach(possible -> notes.add(possibleRecall(possible)));
         if (!verdict.isGuessable() && LabelText.suggestsOtherKeyboard(verdict.code())) {

@@ -173,7 +173,7 @@ public final class Wording {
         String first = standing.firstCheck();
         if (standing.checks() == 0 || first.isEmpty()) {
             return Optional.of(text.say("checks.first"))
-                    .filter(any -> !standing.status().isEmpty());
+                    .filter(any -> !standing.status().isEmpty() && !verdict.mayLackWarning());
         }
         return Optional.of(
                 first.equals(standing.firstMonth())
@@ -219,8 +219,10 @@ public final class Wording {
     }
 
     Object[] recall(Verdict.Recall recall) {
+        // a restore may have lost the name of a lot; the words for a unit need none
+        String scope = recall.subject().isEmpty() ? "unit" : recall.scope();
         return new Object[] {
-            text.say("recall.subject." + recall.scope(), recall.subject()),
+            text.say("recall.subject." + scope, recall.subject()),
             unpunctuated(recall.reason()),
             recall.remedy().isEmpty() ? text.say("recall.remedy") : unpunctuated(recall.remedy())
         };

@@ -124,6 +124,11 @@ public class CodeLookup {
         return batch(ref).filter(KnownBatches.Batch::isGuessable).isPresent();
     }
 
+    /** Whether the item's code was ordered after this time, in milliseconds since 1970. Call it outside transactions. */
+    public boolean isOrderedAfter(IssuedItem item, long time) {
+        return batch(item.ref()).filter(batch -> batch.orderedAt() > time).isPresent();
+    }
+
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */
     public Optional<OrganisationId> issuer(Code code) {
         return batchOwners.owner(code.ref());

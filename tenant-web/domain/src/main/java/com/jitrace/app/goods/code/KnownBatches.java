@@ -32,6 +32,7 @@ class KnownBatches {
     final class Batch {
         private final Optional<Adoption> adoption;
         private final IssuedBatch facts;
+        private final long orderedAt;
         private final byte[] key;
 
         /** Deriving the keys costs more than finding an item, so the last user leaves them to the next. */
@@ -40,11 +41,16 @@ class KnownBatches {
         private Batch(OrganisationId brand, CodeBatch row, byte[] key, Optional<Adoption> adoption) {
             this.adoption = adoption;
             this.facts = new IssuedBatch(row.ref(), brand, row.productId(), row.gtin(), row.count());
+            this.orderedAt = row.orderedAt();
             this.key = key;
         }
 
         IssuedBatch facts() {
             return facts;
+        }
+
+        long orderedAt() {
+            return orderedAt;
         }
 
         boolean isAdopted() {

@@ -52,7 +52,7 @@ class ItemPageTest {
                 State.RETIRED,
                 "Helan Estate no longer uses this service. The code’s batch is on record; we can no longer check this"
                         + " code. That says nothing against the item.",
-                "Helan Estate已不再使用本服务。此码的码批次有记录，但已无法核验。目前无法判断此商品的情况。请在一分钟后重试，再决定是否购买。");
+                "Helan Estate已不再使用本服务。此码的码批次有记录，但已无法核验。这不代表商品有问题。");
         assertSays(State.STOLEN, "Reported lost or stolen. Do not buy.", "此商品已挂失。请勿购买。");
         assertSays(
                 State.NOT_RELEASED,
@@ -68,8 +68,8 @@ class ItemPageTest {
                 "防伪码可能输入有误。请逐个字符与标签核对。");
         assertSays(
                 State.UNAVAILABLE,
-                "We cannot check right now. This is no verdict on the item. Try again in a minute, before you buy.",
-                "暂时无法核验。这不代表商品有问题。");
+                "We cannot check right now. This is not a verdict on the item. Try again in a minute, before you buy.",
+                "暂时无法核验。目前无法判断此商品的情况。请在一分钟后重试，再决定是否购买。");
         assertSays(
                 State.MATCH,
                 "This code is registered by Helan Estate. 2 of 2 checks fit. Compare the item with the photo and "

@@ -44,7 +44,8 @@ public class RestorePage implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        return isOpen() ? List.of(new Todo(shell.say("restore.task"), "/console/restore.xhtml", true)) : List.of();
+        String task = who.has(Role.BRAND_ADMIN) ? "restore.task.brand" : "restore.task";
+        return isOpen() ? List.of(new Todo(shell.say(task), "/console/restore.xhtml", true)) : List.of();
     }
 
     public boolean isRecent() {
@@ -64,6 +65,14 @@ public class RestorePage implements WorkWaiting {
 
     public boolean isCompared() {
         return restores().stream().allMatch(ReadingRestores.Restore::compared);
+    }
+
+    /** The key of the sentence that tells a brand what its consumers see; "" for others. */
+    public String effectOnVerdicts() {
+        if (!user.required().has(Role.BRAND_ADMIN)) {
+            return "";
+        }
+        return isAdopted() ? "restore.not-green.kept" : "restore.not-green.lost";
     }
 
     private boolean isAdopted() {
