@@ -79,9 +79,13 @@ final class Trade {
         Goods parts = shippedToPartner(count);
         partnerReceives(parts);
         List<String> codes = codes(parts);
-        Matcher brandParty = Pattern.compile("\"brand\":\"([0-9a-f]{32})\"")
-                .matcher(brand.text("/api/v1/items/" + "0".repeat(14) + "/" + codes.getFirst()));
-        assertThat(brandParty.find()).isTrue();
+        Matcher brandParty = Pattern.compile("\"brand\":\"([0-9a-f]{32})\"").matcher("");
+        String verdict = "/api/v1/items/" + "0".repeat(14) + "/" + codes.getFirst();
+        // a proof has the batch only from the next published checkpoint on
+        assertThat(Deadline.await(
+                        Duration.ofMinutes(1),
+                        () -> brandParty.reset(brand.text(verdict)).find()))
+                .isTrue();
         partner.postFinal("/api/v1/shipments", parts.range() + ",\"to\":\"" + brandParty.group(1) + "\"" + PLACE);
         assertThat(Deadline.await(Duration.ofMinutes(2), () -> isExpected(parts)))
                 .isTrue();
