@@ -150,6 +150,8 @@ public final class MicroServer implements AutoCloseable {
             // With several threads the server's boot now and then ends in a deadlock of its service locator.
             options.add("-Dorg.glassfish.maxStartupThreads=1");
             options.add("-XX:+UseTransparentHugePages");
+            // What outlives a request is mostly cached, and copying it fifteen times makes each pause longer.
+            options.add("-XX:MaxTenuringThreshold=2");
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
                     // in a heap that is hardly larger than its live objects, the collector marks without a pause
