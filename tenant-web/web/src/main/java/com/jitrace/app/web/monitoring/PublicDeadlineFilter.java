@@ -28,7 +28,7 @@ public class PublicDeadlineFilter implements Filter {
     public void doFilter(ServletRequest raw, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) raw;
-        if ((request.getUserPrincipal() != null && !ConsumerRequests.isOfScan(request))
+        if ((request.getUserPrincipal() != null && !ConsumerRequests.includes(request))
                 || NOT_PUBLIC.matcher(request.getRequestURI()).lookingAt()) {
             chain.doFilter(request, response);
             return;

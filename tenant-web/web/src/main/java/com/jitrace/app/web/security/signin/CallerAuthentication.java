@@ -63,7 +63,7 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
 
     AuthenticationStatus identify(HttpServletRequest request, HttpMessageContext context) {
         try {
-            return ConsumerRequests.isOfScan(request)
+            return ConsumerRequests.includes(request)
                     ? withinDeadline(request, context)
                     : byKeyOrSession(request, context);
         } catch (RuntimeException e) {
@@ -73,7 +73,7 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
         }
     }
 
-    /** While the database fails, a scan is answered like anybody's. */
+    /** While the database fails, a consumer's request counts as anonymous. */
     private AuthenticationStatus withinDeadline(HttpServletRequest request, HttpMessageContext context) {
         try (DatabaseDeadline deadline = limit.forReading()) {
             try {

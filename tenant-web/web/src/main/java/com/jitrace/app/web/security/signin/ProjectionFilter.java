@@ -28,7 +28,7 @@ public class ProjectionFilter implements Filter {
         try {
             user.who().ifPresent(who -> projection.await(who.organisation()));
         } catch (RuntimeException e) {
-            // only scans have a deadline here, and the chain answers those
+            // only consumers' requests have a deadline here, and they do not need the caller's read model
             if (!DatabaseDeadline.wasMissed()) {
                 throw e;
             }

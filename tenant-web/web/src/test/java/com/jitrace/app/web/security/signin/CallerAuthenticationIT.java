@@ -32,10 +32,12 @@ class CallerAuthenticationIT {
     }
 
     @Test
-    void aScanDoesNotWaitForTheLookUpOfItsKey() {
+    void aConsumersRequestDoesNotWaitForTheLookUpOfItsKey() {
         assertThat(attributesAfterALookUpOf(120, "/api/v1/items/09506000134352/ABC"))
                 .isEmpty();
-        assertThat(attributesAfterALookUpOf(120, "/01/09506000134352/21/ABC")).isEmpty();
+        for (String path : List.of("/01/09506000134352/21/ABC", "/verify", "/api/v1/items/09506000134352/ABC/owner")) {
+            assertThat(attributesAfterALookUpOf(120, path)).as(path).isEmpty();
+        }
     }
 
     @Test
