@@ -256,7 +256,8 @@ class BackupIT {
                 .getString("batch");
         brand.postFinal(
                 "/api/v1/releases",
-                "{\"batch\":\"" + ref + "\",\"first\":0,\"last\":" + (count - 1) + ",\"region\":\"FR-GES\"}");
+                "{\"batch\":\"" + ref + "\",\"first\":0,\"last\":" + (count - 1) + ",\"region\":\"FR-GES\",\"lot\":\"L-"
+                        + ref + "\"}");
         return brand.codes(ref);
     }
 

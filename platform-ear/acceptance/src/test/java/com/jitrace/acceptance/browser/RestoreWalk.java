@@ -34,8 +34,17 @@ public final class RestoreWalk {
             desk.click("close-review").isRefused("suspended first");
             desk.click("confirm-all").isTold("Confirmed");
             desk.click("close-review").isTold("finished");
+            nameTheLostLot(desk);
             assertThat(desk.open("security").page().locator("main table")).containsText("was restored from a backup");
         }
+    }
+
+    private static void nameTheLostLot(Desk desk) {
+        Page page = desk.follow("Name the lots that were lost").page();
+        desk.click(page.getByTestId("lost-lots").locator("tbody a"));
+        assertThat(page.getByTestId("last")).hasValue("4");
+        desk.fill("later-lot", "L-again").click("name-lot");
+        DeskSteps.until(desk, "[data-testid=lot-label]", "L-again");
     }
 
     private static Locator lostRow(Page page, String text) {

@@ -23,7 +23,7 @@ final class TestsInProcess {
 
     /** The ways in which a test gets the database. */
     private static final List<Class<?>> WITH_DATABASE =
-            List.of(TestApplication.class, TestOrganisation.class, TestWorks.class);
+            List.of(TestApplication.class, TestOrganisation.class, TestChannel.class, TestWorks.class);
 
     private static final Path SOURCES =
             Path.of(System.getProperty("jitrace.root", "../.."), "tenant-web/domain/src/test/java");

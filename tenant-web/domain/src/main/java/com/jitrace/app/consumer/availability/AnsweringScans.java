@@ -40,8 +40,17 @@ public class AnsweringScans {
 
     /** Like {@link Verifying#checkToProve}. */
     public ProvableVerdict checkToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        ProvableVerdict answer = verifying.checkToProve(gtin, typed, region, visit);
-        return new ProvableVerdict(completed(gtin, answer.verdict()), answer.ground(), answer.checked());
+        return completed(gtin, verifying.checkToProve(gtin, typed, region, visit));
+    }
+
+    /** Like {@link Verifying#verifyToProve}. */
+    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, Optional<String> region) {
+        return completed(gtin, verifying.verifyToProve(gtin, typed, region));
+    }
+
+    /** The same with what the visitor's tap of an NFC tag showed. */
+    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
+        return completed(gtin, verifying.withTag(verifying.verifyToProve(gtin, typed, region), visit));
     }
 
     /** Like {@link Verifying#look}. An owner's act needs the whole record, so the chain does not stand in for the database. */
@@ -61,6 +70,10 @@ public class AnsweringScans {
     /** For a page that the database cannot complete. The result names no item, so that its page needs no query. */
     public Verdict withoutDatabase(Verdict verdict) {
         return fromChain.of(Optional.empty(), verdict);
+    }
+
+    private ProvableVerdict completed(Optional<String> gtin, ProvableVerdict answer) {
+        return new ProvableVerdict(completed(gtin, answer.verdict()), answer.ground(), answer.checked());
     }
 
     private Verdict completed(Optional<String> gtin, Verdict verdict) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.reportpdf;
 
+import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Proof;
@@ -7,7 +8,6 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,12 +22,12 @@ import java.util.logging.Logger;
 public class CapturingVerdicts {
     private static final Logger LOG = Logger.getLogger(CapturingVerdicts.class.getName());
 
-    private final Verifying verifying;
+    private final AnsweringScans scans;
     private final Proving proving;
 
     @Inject
-    CapturingVerdicts(Verifying verifying, Proving proving) {
-        this.verifying = verifying;
+    CapturingVerdicts(AnsweringScans scans, Proving proving) {
+        this.scans = scans;
         this.proving = proving;
     }
 
@@ -45,12 +45,12 @@ public class CapturingVerdicts {
      * @param region ISO 3166-2, or empty
      */
     public Fixed fix(Optional<String> gtin, String serial, Optional<String> region, Language language) {
-        return fix(verifying.verifyToProve(gtin, serial, region), gtin, language);
+        return fix(scans.verifyToProve(gtin, serial, region), gtin, language);
     }
 
     /** The same with what the consumer's tap of an NFC tag showed. */
     public Fixed fix(Optional<String> gtin, String serial, Optional<String> region, Language language, Visit visit) {
-        return fix(verifying.withTag(verifying.verifyToProve(gtin, serial, region), visit), gtin, language);
+        return fix(scans.verifyToProve(gtin, serial, region, visit), gtin, language);
     }
 
     private Fixed fix(ProvableVerdict answer, Optional<String> gtin, Language language) {

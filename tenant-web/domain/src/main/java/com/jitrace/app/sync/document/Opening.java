@@ -74,6 +74,11 @@ public class Opening {
                                         row.getString(1), row.getBytes(2), row.getString(3), row.getLong(4)));
     }
 
+    /** The condition that nothing opens the commitment in this column. */
+    public static Sql isMissingFor(Sql column) {
+        return Sql.of("NOT EXISTS (SELECT 1 FROM opening WHERE opening.commitment = ?)", column);
+    }
+
     /** Stores openings, unless the database has them. */
     public static void insertMissing(Session session, List<Opening> openings) {
         Sql.insert(

@@ -1,7 +1,7 @@
 /**
- * Reads from the read model when items were released, for labels and scan rates.
+ * Reads from the read model when and in which lot items were released.
  *
- * <p>readmodel → <b>release</b> → electronic label, campaign
+ * <p>readmodel → <b>release</b> → electronic label, campaign, restore
  */
 @NullMarked
 package com.jitrace.app.sync.release;

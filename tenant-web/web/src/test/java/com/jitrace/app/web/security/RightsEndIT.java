@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each way to act, against each way in which its reason ends. A restore is tested by {@code RestoreIT}. */
+/** Each way to act, against each way in which its reason ends. A restore is tested by {@code AccessAfterRestoreIT}. */
 class RightsEndIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Duration BEYOND_ALL_TERMS = Duration.ofDays(367);

@@ -5,12 +5,13 @@ import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.web.console.form.RangeForm;
+import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import org.jspecify.annotations.Nullable;
 
-/** Names the lot of items that are released already. */
+/** Names the lot of items that are released already. A link can fill in their range. */
 @Named
 @RequestScoped
 public class LotNamingForm {
@@ -21,9 +22,17 @@ public class LotNamingForm {
     private final RangeForm range = new RangeForm();
 
     @Inject
-    LotNamingForm(RecordingMovements movements, MovementOutcome outcome) {
+    LotNamingForm(RecordingMovements movements, MovementOutcome outcome, Here here) {
         this.movements = movements;
         this.outcome = outcome;
+        range.setBatch(here.text("batch"));
+        range.setFirst(itemNumber(here, "first"));
+        range.setLast(itemNumber(here, "last"));
+    }
+
+    private static @Nullable Integer itemNumber(Here here, String parameter) {
+        int number = Math.clamp(here.number(parameter, 0), 0, Integer.MAX_VALUE);
+        return number == 0 ? null : number;
     }
 
     public @Nullable String name() {

@@ -1,0 +1,31 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.release.UnnamedLots;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Tells a brand which of its items have lost their lot number in a restore. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class LostLots {
+    public static final int RANGES_MAX = 1_000;
+
+    private final UnitOfWork unitOfWork;
+
+    @Inject
+    LostLots(UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
+    }
+
+    public boolean any() {
+        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).any());
+    }
+
+    public List<UnnamedLots.Range> ranges() {
+        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).ranges(RANGES_MAX));
+    }
+}

@@ -1,0 +1,209 @@
+package com.jitrace.app.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.message.SubscribingOwners;
+import com.jitrace.app.consumer.ownership.OwnerScenes;
+import com.jitrace.app.consumer.ownership.TestOwner;
+import com.jitrace.app.consumer.push.PushIdentity;
+import com.jitrace.app.consumer.push.TestPushService;
+import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestCodes;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.launcher.backup.RestoreMark;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What consumers, owners and the brand learn about items after a restore. */
+@Tag("mysql")
+class VerdictsAfterRestoreTest extends RestoreFixture {
+    private record Backup(Instant at, long height, List<String> dump) {}
+
+    private final ChainGateway chain = APPLICATION.the(ChainGateway.class);
+
+    @Test
+    void codesSalesOwnersAndTheftsOfANewerChainStand() throws Exception {
+        String product = brand.product("Known");
+        TestChannel known = released(product);
+        TestOwner seller = OwnerScenes.registers(known.code(0));
+        TestOwner robbed = OwnerScenes.registers(known.code(1));
+        // accepted, and not signed yet
+        sell(known, 2);
+        Backup saved = backUp();
+
+        TestChannel younger = released(brand.product("Younger"));
+        String label = younger.code(0);
+        String hidden = HiddenCodes.of(TestCodes.of(younger.ref()).item(0));
+        sell(younger, 0);
+        TestOwner buyer = seller.another();
+        seller.presentTo(buyer);
+        TestOwner.done(robbed.say(OwnersWord.Kind.STOLEN));
+        APPLICATION.settleAndPublish();
+
+        restoreWithNewerChain(saved);
+
+        assertThat(robbed.item().verdict().state()).isEqualTo(State.STOLEN);
+        assertThat(buyer.item().verdict().owner().map(Owner::key))
+                .contains(buyer.secret().publicKey().base64());
+        assertThat(scans.look(label).verdict().state()).isEqualTo(State.SOLD);
+        assertThat(HiddenCodes.of(TestCodes.of(younger.ref()).item(0))).isEqualTo(hidden);
+        assertThat(scanned(known.code(3)).headline()).endsWith("One check is still open.");
+        assertThat(notesOn(known.code(3))).singleElement().asString().contains("theft, copies or expiry");
+        asAdmin(reviewing::close);
+        assertThat(scanned(known.code(3)).colour()).isEqualTo("green");
+        assertThat(notesOn(label)).first().asString().contains("such as lot, expiry or description");
+        assertThat(notesOn(known.code(3))).isEmpty();
+        APPLICATION.settle();
+        assertThat(column("SELECT DISTINCT state FROM outbox")).containsExactly("FINAL");
+        assertThat(column("SELECT p.name FROM product p JOIN rm_product c USING (id, sheet_hash)"))
+                .containsExactlyInAnyOrder("Known", "GTIN " + brand.gtin(2));
+    }
+
+    @Test
+    void theBrandSeesTheItemsWhoseLotIsLostUntilItNamesTheLotAgain() throws Exception {
+        LostLots lostLots = APPLICATION.the(LostLots.class);
+        released(brand.product("Kept"));
+        String product = brand.product("Brut");
+        Backup saved = backUp();
+        TestChannel goods = released(product);
+        sell(goods, 0);
+        APPLICATION.settleAndPublish();
+
+        restoreWithNewerChain(saved);
+        asAdmin(reviewing::close);
+
+        assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
+        assertThat(asAdmin(lostLots::ranges)).containsExactly(new UnnamedLots.Range(goods.ref(), 0, 4));
+        nameLot(goods, 2, 2);
+        assertThat(scanned(goods.code(2)).colour()).isEqualTo("green");
+        assertThat(asAdmin(lostLots::ranges))
+                .extracting(range -> range.firstIndex() + "-" + range.lastIndex())
+                .containsExactly("0-1", "3-4");
+        assertThat(asAdmin(lostLots::any)).isTrue();
+        nameLot(goods, 0, 1);
+        nameLot(goods, 3, 4);
+        assertThat(asAdmin(lostLots::any)).isFalse();
+    }
+
+    @Test
+    void withoutANewerChainPagesAndOwnersAreToldWhatMayBeMissing() throws Exception {
+        TestChannel goods = released(brand.product("Owned"));
+        TestOwner owner = OwnerScenes.registers(goods.code(0));
+        restore(true, Optional.empty());
+        scans.readRestores();
+        assertThat(scanned(goods.code(1)).colour())
+                .as("a move to another machine loses nothing")
+                .isEqualTo("green");
+        try (TestPushService service = new TestPushService(Duration.ZERO)) {
+            TestPushService.Device phone =
+                    service.subscribe(APPLICATION.the(PushIdentity.class).publicKey());
+            TestOwner.done(APPLICATION
+                    .the(SubscribingOwners.class)
+                    .addPhone(owner.item(), owner.request("push", phone.address()), Language.ENGLISH));
+
+            restore(false, Optional.empty());
+            scans.readRestores();
+            do {
+                APPLICATION.deliverEvents();
+            } while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES));
+
+            assertThat(phone.take()).singleElement().asString().contains("reported it stolen, do that again");
+            assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
+            assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(State.OPEN);
+            assertThat(APPLICATION
+                            .the(CapturingVerdicts.class)
+                            .fix(Optional.empty(), goods.code(1), Optional.of("DE-HH"), Language.ENGLISH)
+                            .seen())
+                    .as("a report keeps what the page said")
+                    .isEqualTo("OPEN");
+            assertThat(scanned(goods.code(2)).earlierChecks()).isEmpty();
+            APPLICATION.clock().move(Duration.ofSeconds(1));
+            assertThat(scanned(released(goods.product()).code(0)).colour())
+                    .as("ordered after the restore")
+                    .isEqualTo("green");
+        }
+    }
+
+    private Backup backUp() throws IOException, SQLException {
+        return new Backup(APPLICATION.clock().instant(), chain.head().height(), dumpOfRows());
+    }
+
+    private void restoreWithNewerChain(Backup saved) throws SQLException, ClassNotFoundException {
+        run(saved.dump());
+        APPLICATION.forgetCaches();
+        APPLICATION.clock().move(Duration.ofSeconds(2));
+        try (Connection control = APPLICATION.connectAsAdministrator()) {
+            new RestoreMark(
+                            saved.at(),
+                            APPLICATION.clock().instant(),
+                            true,
+                            Optional.of(List.of()),
+                            Optional.of(new RestoreMark.AdoptedBlocks(
+                                    saved.height(), chain.head().height())))
+                    .store(control);
+        }
+        APPLICATION.the(FinishingRestore.class).finish(List.of(brand.id()));
+        scans.readRestores();
+    }
+
+    private void nameLot(TestChannel goods, int first, int last) {
+        TestChannel.certified(asAdmin(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new NameLot(goods.items(first, last), TestChannel.LOT))));
+    }
+
+    private TestChannel released(String product) {
+        TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
+        TestChannel.certified(asAdmin(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReleaseGoods(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
+        return goods;
+    }
+
+    private void sell(TestChannel goods, int index) {
+        assertThat(asAdmin(() -> APPLICATION
+                        .the(RecordingMovements.class)
+                        .record(new SellGoods(goods.items(index, index), TestChannel.HAMBURG))))
+                .isInstanceOf(Recorded.Waiting.class);
+    }
+
+    private Wording scanned(String code) {
+        return new Wording(
+                scans.check(Optional.empty(), code, Optional.of("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
+                Texts.in(Language.ENGLISH));
+    }
+
+    private List<String> notesOn(String code) {
+        return new Wording(scans.look(code).verdict(), Texts.in(Language.ENGLISH)).notes();
+    }
+
+    private List<String> dumpOfRows() throws IOException, SQLException {
+        return dump(database(brand.id()), column("SHOW TABLES").toArray(String[]::new)).stream()
+                .filter(statement -> !statement.startsWith("CREATE TABLE"))
+                .map(statement -> statement.replaceFirst("^DROP TABLE", "DELETE FROM"))
+                .toList();
+    }
+}
