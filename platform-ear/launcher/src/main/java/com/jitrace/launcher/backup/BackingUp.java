@@ -63,35 +63,36 @@ final class BackingUp {
     }
 
     private void write(Path file, Access access, Path tmp) throws IOException, SQLException {
-        try (Servers servers = new Servers(access, FurtherServer.all(settings, tmp))) {
-            Snapshot snapshot = Snapshot.take(servers, say);
-            Instant moment = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            if (snapshot.parts().get(0).databases().isEmpty()) {
-                throw new CannotStart("There is nothing to back up at " + access.url()
-                        + ": it has no databases of JiTrace (JITRACE_DB_URL)");
-            }
-            long height = snapshot.height();
-            ChainPart chain = ChainPart.upTo(height, settings);
-            try (BackupFile backup = BackupFile.create(file)) {
-                backup.put(Label.NAME, new Label(moment, height, keys).text());
-                new HomeFiles(settings, keys).write(backup);
-                chain.write(backup);
-                for (Snapshot.Part part : snapshot.parts()) {
-                    new DatabaseDump(part, backup).write();
-                }
-                backup.finish();
-            }
-            Secrets.replacePrivate(
-                    settings.home().resolve("run/last-backup"),
-                    moment.toString().getBytes(StandardCharsets.UTF_8));
-            say.accept("Backup of " + moment + ", block " + height + ": " + file + " (" + (Files.size(file) >> 10)
-                    + " KB)");
-            say.accept(
-                    keys
-                            ? "It holds all keys, so only its owner may read it. Who has it can read and sign everything."
-                            : "It holds no key-encryption key: keep " + settings.keyFile()
-                                    + " elsewhere. It holds the keys of operators"
-                                    + " and validators, so only its owner may read it.");
+        Servers servers = new Servers(access, FurtherServer.all(settings, tmp));
+        Snapshot.read(servers, say, snapshot -> writeSnapshot(file, access, snapshot));
+    }
+
+    private void writeSnapshot(Path file, Access access, Snapshot snapshot) throws IOException, SQLException {
+        Instant moment = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        if (snapshot.parts().get(0).databases().isEmpty()) {
+            throw new CannotStart("There is nothing to back up at " + access.url()
+                    + ": it has no databases of JiTrace (JITRACE_DB_URL)");
         }
+        long height = snapshot.height();
+        ChainPart chain = ChainPart.upTo(height, settings);
+        try (BackupFile backup = BackupFile.create(file)) {
+            backup.put(Label.NAME, new Label(moment, height, keys).text());
+            new HomeFiles(settings, keys).write(backup);
+            chain.write(backup);
+            for (Snapshot.Part part : snapshot.parts()) {
+                new DatabaseDump(part, backup).write();
+            }
+            backup.finish();
+        }
+        Secrets.replacePrivate(
+                settings.home().resolve("run/last-backup"), moment.toString().getBytes(StandardCharsets.UTF_8));
+        say.accept(
+                "Backup of " + moment + ", block " + height + ": " + file + " (" + (Files.size(file) >> 10) + " KB)");
+        say.accept(
+                keys
+                        ? "It holds all keys, so only its owner may read it. Who has it can read and sign everything."
+                        : "It holds no key-encryption key: keep " + settings.keyFile()
+                                + " elsewhere. It holds the keys of operators"
+                                + " and validators, so only its owner may read it.");
     }
 }

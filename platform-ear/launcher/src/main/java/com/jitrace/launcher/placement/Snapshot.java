@@ -5,6 +5,7 @@ import com.jitrace.launcher.database.Installed;
 import com.jitrace.launcher.database.Queries;
 import com.jitrace.launcher.settings.Settings.DatabaseChoice.External;
 import com.jitrace.launcher.trouble.CannotStart;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
@@ -22,6 +23,9 @@ public record Snapshot(List<Part> parts) {
     /** An organisation may be created between the list of the databases and the snapshot, or a gate may stay in use; then all begins again. */
     private static final int TRIES_MAX = 5;
 
+    /** The error code of MySQL and MariaDB. */
+    private static final int TABLE_DEFINITION_CHANGED = 1412;
+
     private static final int GATE_WAIT_SECONDS_MAX = 3;
 
     /** After this time the server opens the gate of a backup that hangs. */
@@ -33,6 +37,27 @@ public record Snapshot(List<Part> parts) {
         public void releaseTables() throws SQLException {
             connection.rollback(start);
         }
+    }
+
+    /** Work that can be begun again with a later snapshot. */
+    public interface Reader {
+        void read(Snapshot snapshot) throws IOException, SQLException;
+    }
+
+    /** Begins again if a table is younger than the snapshot, as while an organisation is created or migrated. Closes the servers. */
+    public static void read(Servers servers, Consumer<String> say, Reader reader) throws IOException, SQLException {
+        for (int tries = 0; tries < TRIES_MAX; tries++) {
+            try (servers) {
+                reader.read(take(servers, say));
+                return;
+            } catch (SQLException e) {
+                if (e.getErrorCode() != TABLE_DEFINITION_CHANGED) {
+                    throw e;
+                }
+                say.accept("A table was created or changed during the backup");
+            }
+        }
+        throw new CannotStart("Organisations are being created or migrated: run the backup again a little later");
     }
 
     public static Snapshot take(Servers servers, Consumer<String> say) throws SQLException {

@@ -53,8 +53,9 @@ class DatabaseBackupIT {
             DatabaseRestore ontoBoth = DatabaseRestore.onto(both);
             install(both);
             List<String> content = Queries.texts(both.connection(2), CONTENT);
-            assertThatThrownBy(() -> backUp(alone)).hasMessageContaining("JITRACE_DB_2_URL");
-            backUp(both);
+            assertThatThrownBy(() -> backUp(alone, both)).hasMessageContaining("JITRACE_DB_2_URL");
+            backUp(both, alone);
+            assertThat(said).containsOnlyOnce("A table was created or changed during the backup");
             Queries.execute(both.connection(1), "DROP DATABASE jitracecontrol");
             assertThatThrownBy(() -> DatabaseRestore.onto(both))
                     .hasMessageContaining("choose an empty server (JITRACE_DB_2_URL)");
@@ -98,10 +99,16 @@ class DatabaseBackupIT {
         }
     }
 
-    private void backUp(Servers servers) throws IOException, SQLException {
-        try (servers;
-                BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
-            Snapshot snapshot = Snapshot.take(servers, said::add);
+    /** The other connections create a table after the first snapshot. */
+    private void backUp(Servers servers, Servers other) throws IOException, SQLException {
+        Snapshot.read(servers, said::add, snapshot -> {
+            Queries.execute(other.connection(1), "CREATE TABLE IF NOT EXISTS jitracecontrol.young SELECT 1 AS id");
+            write(snapshot);
+        });
+    }
+
+    private void write(Snapshot snapshot) throws IOException, SQLException {
+        try (BackupFile backup = BackupFile.create(folder.resolve("backup.tar.gz"))) {
             assertThat(snapshot.height()).isEqualTo(7);
             for (Snapshot.Part part : snapshot.parts()) {
                 new DatabaseDump(part, backup).write();
