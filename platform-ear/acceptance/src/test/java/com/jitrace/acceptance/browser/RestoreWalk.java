@@ -44,7 +44,9 @@ public final class RestoreWalk {
         desk.click(page.getByTestId("lost-lots").locator("tbody a"));
         assertThat(page.getByTestId("last")).hasValue("4");
         desk.fill("later-lot", "L-again").click("name-lot");
-        DeskSteps.until(desk, "[data-testid=lot-label]", "L-again");
+        assertThat(page.getByTestId("restored")).containsText("may be missing");
+        assertThat(page.getByTestId("restored")).not().containsText("no green answer");
+        DeskSteps.until(DeskSteps.go(desk, "lots"), "[data-testid=lot-label]", "L-again");
     }
 
     private static Locator lostRow(Page page, String text) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.goods.catalogue.RecoveringProducts;
 import com.jitrace.app.goods.code.IssuingCodes;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -12,6 +13,7 @@ import com.jitrace.app.sync.outbox.CertifiedDecisions.Certified;
 import com.jitrace.app.sync.outbox.CertifiedDecisions.OpenDecision;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Product;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
@@ -79,7 +81,7 @@ class KeepingLaterBlocks {
         projector.follow(organisation);
     }
 
-    /** Call it when all are projected. Returns the ids of products whose data may be lost, and the refs of batches whose codes are. */
+    /** Call it when all are projected. Returns {@link RestoreGap#incomplete}. */
     Set<String> recover(PendingRestore.Blocks blocks) {
         Recovery recovery = new Recovery();
         long next = blocks.after() + 1;
@@ -96,6 +98,7 @@ class KeepingLaterBlocks {
     /** One pass over the blocks. */
     private final class Recovery {
         private final Set<String> incomplete = new HashSet<>();
+        private final Set<String> productsWithAnchor = new HashSet<>();
         private final Map<String, Optional<OrganisationId>> authors = new HashMap<>();
         private final Map<OrganisationId, List<OpenDecision>> open = new HashMap<>();
 
@@ -111,6 +114,18 @@ class KeepingLaterBlocks {
                 } else if (statement instanceof Issue issue
                         && !(author.isPresent() && issuing.recover(author.get(), certified, issue))) {
                     incomplete.add(issue.batch());
+                }
+            }
+            author.ifPresent(brand -> noteAdoptions(brand, certified.batch().statements()));
+        }
+
+        /** On the chain an adoption is a lot by itself, and then an issue. An ordinary lot and order may look the same. */
+        private void noteAdoptions(OrganisationId brand, List<Statement> statements) {
+            for (Statement statement : statements) {
+                if (statement instanceof Lot lot && statements.size() == 1) {
+                    productsWithAnchor.add(lot.product());
+                } else if (statement instanceof Issue issue && productsWithAnchor.remove(issue.product())) {
+                    products.gtinOf(brand, issue.product()).ifPresent(incomplete::add);
                 }
             }
         }

@@ -21,8 +21,8 @@ public class LostLots {
         this.unitOfWork = unitOfWork;
     }
 
-    public boolean any() {
-        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).any());
+    public boolean anyToName() {
+        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).anyToName());
     }
 
     public List<UnnamedLots.Range> ranges() {

@@ -11,13 +11,19 @@ import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.adoption.AdoptingSerials;
+import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.release.UnnamedLots;
 import com.jitrace.app.testing.TestChannel;
@@ -90,22 +96,46 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         Backup saved = backUp();
         TestChannel goods = released(product);
         sell(goods, 0);
+        TestChannel recalled = released(brand.product("Recalled"));
+        recallLot(recalled);
         APPLICATION.settleAndPublish();
 
         restoreWithNewerChain(saved);
         asAdmin(reviewing::close);
 
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
-        assertThat(asAdmin(lostLots::ranges)).containsExactly(new UnnamedLots.Range(goods.ref(), 0, 4));
+        assertThat(asAdmin(lostLots::ranges))
+                .containsExactly(
+                        new UnnamedLots.Range(goods.ref(), 0, 4, false),
+                        new UnnamedLots.Range(recalled.ref(), 0, 4, true));
         nameLot(goods, 2, 2);
         assertThat(scanned(goods.code(2)).colour()).isEqualTo("green");
         assertThat(asAdmin(lostLots::ranges))
                 .extracting(range -> range.firstIndex() + "-" + range.lastIndex())
-                .containsExactly("0-1", "3-4");
-        assertThat(asAdmin(lostLots::any)).isTrue();
+                .containsExactly("0-1", "3-4", "0-4");
+        assertThat(asAdmin(lostLots::anyToName)).isTrue();
         nameLot(goods, 0, 1);
         nameLot(goods, 3, 4);
-        assertThat(asAdmin(lostLots::any)).isFalse();
+        assertThat(asAdmin(lostLots::anyToName)).isFalse();
+    }
+
+    @Test
+    void thePageOfALostSerialSaysThatRecordsWereLost() throws Exception {
+        brand.product("With own serials");
+        brand.product("Without");
+        Backup saved = backUp();
+        asAdmin(() -> APPLICATION
+                .the(AdoptingSerials.class)
+                .adopt(brand.gtin(1), new SerialForm(true, false), List.of("SN-1")));
+        APPLICATION.settleAndPublish();
+
+        restoreWithNewerChain(saved);
+
+        assertThat(scanned(Optional.of(brand.gtin(1)), "SN-1").notes())
+                .singleElement()
+                .asString()
+                .contains("were lost in a fault");
+        assertThat(scanned(Optional.of(brand.gtin(2)), "SN-1").notes()).isEmpty();
     }
 
     @Test
@@ -169,6 +199,16 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         scans.readRestores();
     }
 
+    private void recallLot(TestChannel goods) {
+        Recalling recalling = APPLICATION.the(Recalling.class);
+        Recalling.Asked asked = (Recalling.Asked) asAdmin(() -> recalling.ask(
+                recalling.named(TestChannel.LOT, Optional.of(goods.product())),
+                new RecallNotice("Glass", "Bring it back")));
+        APPLICATION.as(
+                brand.anotherPerson(Role.BRAND_ADMIN),
+                () -> APPLICATION.the(TwoPersons.class).decide(asked.approvalId(), true));
+    }
+
     private void nameLot(TestChannel goods, int first, int last) {
         TestChannel.certified(asAdmin(() -> APPLICATION
                 .the(RecordingMovements.class)
@@ -191,8 +231,12 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     }
 
     private Wording scanned(String code) {
+        return scanned(Optional.empty(), code);
+    }
+
+    private Wording scanned(Optional<String> gtin, String code) {
         return new Wording(
-                scans.check(Optional.empty(), code, Optional.of("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
+                scans.check(gtin, code, Optional.of("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 

@@ -57,7 +57,7 @@ public class AnsweringScans {
     public ProvableVerdict look(String code) {
         ProvableVerdict answer = verifying.look(code);
         return new ProvableVerdict(
-                notes.addTo(answer.verdict(), gap -> gap.isRecent(answer.verdict())),
+                notes.addTo(Optional.empty(), answer.verdict(), gap -> gap.isRecent(answer.verdict())),
                 answer.ground(),
                 answer.checked());
     }
@@ -81,7 +81,7 @@ public class AnsweringScans {
             return fromChain.of(gtin, verdict);
         }
         try {
-            return notes.addTo(verdict, gap -> true);
+            return notes.addTo(gtin, verdict, gap -> true);
         } catch (JDBCException e) {
             LOG.log(Level.WARNING, "a scan is answered without the database: {0}", e.toString());
             return fromChain.of(gtin, verdict);

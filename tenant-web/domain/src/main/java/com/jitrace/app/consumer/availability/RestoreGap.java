@@ -16,7 +16,8 @@ import org.hibernate.Session;
  * The time between a backup and its restore, in milliseconds since 1970.
  *
  * @param losesEntries whether the chain's entries of that time are lost, and not only their details
- * @param incomplete the ids of products that were described in that time, and the refs of batches whose codes are lost
+ * @param incomplete the ids of products that were described in that time, the refs of batches whose codes are lost, and the GTINs
+ *     whose adopted serials may be
  */
 public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, Set<String> incomplete) {
     /** For notes on items that may not be concerned, and for owners, whose proofs are not green while they have a note. */
@@ -45,10 +46,16 @@ public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, S
         return verdict.record().checkedAt() - restoredAt < RECENT.toMillis();
     }
 
-    /** What this verdict may lack. */
-    Optional<Verdict.Reason> noteOn(Verdict verdict) {
+    /** What this verdict may lack. The link of a lost adopted serial names no batch, and may look like a mistyped code. */
+    Optional<Verdict.Reason> noteOn(Optional<String> gtin, Verdict verdict) {
         boolean recent = isRecent(verdict);
         if (verdict.item().isEmpty()) {
+            if (recent
+                    && gtin.filter(digits -> losesEntries || incomplete.contains(digits))
+                            .isPresent()) {
+                return note(
+                        Wording.RECORDS_LOST, verdict.state() == State.UNKNOWN || verdict.state() == State.MISTYPED);
+            }
             boolean lost = (recent && losesEntries)
                     || Code.read(verdict.code())
                             .filter(code -> incomplete.contains(code.ref()))

@@ -40,13 +40,13 @@ class RestoreNotes {
     }
 
     /** Throws if the brand's database fails. */
-    Verdict addTo(Verdict verdict, Predicate<RestoreGap> told) {
+    Verdict addTo(Optional<String> gtin, Verdict verdict, Predicate<RestoreGap> told) {
         List<RestoreGap> chosen = gaps.stream()
                 .filter(told)
                 .filter(gap -> verdict.item().map(item -> concerns(gap, item)).orElse(true))
                 .toList();
         Verdict noted = chosen.stream()
-                .flatMap(gap -> gap.noteOn(verdict).stream())
+                .flatMap(gap -> gap.noteOn(gtin, verdict).stream())
                 .findFirst()
                 .map(note -> with(verdict, note))
                 .orElse(verdict);

@@ -56,12 +56,14 @@ record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> n
         texts.put("code", verdict.code());
         texts.put("place", wording.place(verdict.place()));
         texts.put("reference", verdict.reference());
+        List<Check> checks = verdict.reasons().stream()
+                .map(reason -> new Check(wording.answer(reason).name(), wording.why(reason)))
+                .toList();
         return new GivenAnswer(
                 texts,
-                verdict.reasons().stream()
-                        .map(reason -> new Check(wording.answer(reason).name(), wording.why(reason)))
-                        .toList(),
+                checks,
                 Stream.concat(wording.aboutTheSale().stream(), wording.notes().stream())
+                        .filter(note -> checks.stream().map(Check::words).noneMatch(note::equals))
                         .toList(),
                 verdict.record().checkedAt());
     }

@@ -49,6 +49,13 @@ public class RecoveringProducts {
         });
     }
 
+    /** Empty if the product is lost. */
+    public Optional<String> gtinOf(OrganisationId brand, String id) {
+        return databases.read(
+                brand,
+                session -> Optional.ofNullable(session.find(Product.class, id)).map(Product::gtin));
+    }
+
     private Product withoutData(Session session, String id, String gtin) {
         Product product = new Product(id, gtin, clock.millis());
         product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), clock.millis());

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class LostLotsList implements WorkWaiting {
     /** Items are counted from 1. */
-    public record Row(String product, String batch, int first, int last) {}
+    public record Row(String product, String batch, int first, int last, boolean recalled) {
+        /** Opens the dialog that names their lot, and returns to this page. */
+        public String link() {
+            return "/console/lots.xhtml?open=name&of=restore&batch=" + batch + "&first=" + first + "&last=" + last;
+        }
+    }
 
     private final LostLots lostLots;
     private final RestorePage page;
@@ -42,7 +47,7 @@ public class LostLotsList implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        return concerns(who) && !page.isOpen() && lostLots.any()
+        return concerns(who) && !page.isOpen() && lostLots.anyToName()
                 ? List.of(new Todo(shell.say("restore.task.lots"), "/console/restore.xhtml"))
                 : List.of();
     }
@@ -72,7 +77,8 @@ public class LostLotsList implements WorkWaiting {
                                 .orElse(""),
                         range.ref(),
                         range.firstIndex() + 1,
-                        range.lastIndex() + 1))
+                        range.lastIndex() + 1,
+                        range.lotRecalled()))
                 .toList();
     }
 }

@@ -67,9 +67,9 @@ public class RestorePage implements WorkWaiting {
         return restores().stream().allMatch(ReadingRestores.Restore::compared);
     }
 
-    /** The key of the sentence that tells a brand what its consumers see; "" for others. */
+    /** The key of the sentence that tells a brand what its consumers see; "" if there is nothing to tell. */
     public String effectOnVerdicts() {
-        if (!user.required().has(Role.BRAND_ADMIN)) {
+        if (!user.required().has(Role.BRAND_ADMIN) || (isAdopted() && !isOpen())) {
             return "";
         }
         return isAdopted() ? "restore.not-green.kept" : "restore.not-green.lost";

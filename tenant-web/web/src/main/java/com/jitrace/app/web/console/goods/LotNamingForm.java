@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public class LotNamingForm {
     private final RecordingMovements movements;
     private final MovementOutcome outcome;
+    private final String nextPage;
     private String lot = "";
     private String codes = "";
     private final RangeForm range = new RangeForm();
@@ -25,6 +26,7 @@ public class LotNamingForm {
     LotNamingForm(RecordingMovements movements, MovementOutcome outcome, Here here) {
         this.movements = movements;
         this.outcome = outcome;
+        this.nextPage = here.text("of").equals("restore") ? "restore" : "lots";
         range.setBatch(here.text("batch"));
         range.setFirst(itemNumber(here, "first"));
         range.setLast(itemNumber(here, "last"));
@@ -38,7 +40,7 @@ public class LotNamingForm {
     public @Nullable String name() {
         Selection items =
                 codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
-        return outcome.tell("lots", Lots.ASSIGNMENT, movements.record(new NameLot(items, lot)));
+        return outcome.tell(nextPage, Lots.ASSIGNMENT, movements.record(new NameLot(items, lot)));
     }
 
     public RangeForm getRange() {
