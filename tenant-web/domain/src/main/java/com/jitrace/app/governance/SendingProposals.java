@@ -30,8 +30,11 @@ class SendingProposals {
         this.reader = reader;
     }
 
-    /** Adds a proposal with enough signatures to the outbox. It can be repeated, and has no effect on other proposals. */
-    Optional<String> send(String id) {
+    /**
+     * Adds a proposal with enough signatures to the outbox. It can be repeated, and has no effect on other proposals. The list of proposals calls it
+     * too, and must not overtake the last signer's request.
+     */
+    synchronized Optional<String> send(String id) {
         SignedIn who = unitOfWork.user();
         Optional<ProposalSignatures> ready =
                 unitOfWork.inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id))

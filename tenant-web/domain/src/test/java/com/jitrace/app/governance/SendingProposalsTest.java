@@ -1,0 +1,55 @@
+package com.jitrace.app.governance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+
+class SendingProposalsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final int READERS = 3;
+    private static final int ROUNDS = 8;
+
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final Proposals proposals = APPLICATION.the(Proposals.class);
+
+    @Test
+    void noneOfSeveralRequestsFailsThatFindAProposalReady() throws Exception {
+        TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Listed");
+        // only the newest are listed
+        APPLICATION.clock().move(Duration.ofSeconds(1));
+        TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Proposed", brand);
+        SignedIn operator = TestOrganisation.operator(APPLICATION).person(Role.OPERATOR);
+        Callable<List<Proposals.View>> listing = () -> APPLICATION.as(operator, proposals::all);
+        String id = listing.call().stream()
+                .filter(view -> view.about().contains(shop.name()))
+                .findFirst()
+                .orElseThrow()
+                .id();
+
+        try (ExecutorService requests = Executors.newFixedThreadPool(READERS)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                databases.of(brand.id(), Sql.of("DELETE FROM partner")::update);
+                databases.control(Sql.of("UPDATE proposal SET state = 'READY' WHERE id = ?", id)::update);
+                for (Future<List<Proposals.View>> listed : requests.invokeAll(Collections.nCopies(READERS, listing))) {
+                    assertThat(listed.get())
+                            .noneMatch(view -> view.id().equals(id) && view.state() == Proposal.State.READY);
+                }
+                assertThat(APPLICATION.the(Partners.class).all(brand.id())).hasSize(1);
+            }
+        }
+    }
+}
