@@ -10,10 +10,14 @@ import jakarta.persistence.LockModeType;
 import java.util.Locale;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.hibernate.exception.ConstraintViolationException;
 
 /** Sends a proposal with enough signatures to the chain, once. */
 @ApplicationScoped
 class SendingProposals {
+    /** Each step of an admission can collide once with another node. */
+    private static final int COLLISIONS_MAX = 5;
+
     private final UnitOfWork unitOfWork;
     private final Outbox outbox;
     private final Keyring keyring;
@@ -44,7 +48,7 @@ class SendingProposals {
             return Optional.empty();
         }
         Proposal proposal = unitOfWork.inControlDatabase(session -> session.find(Proposal.class, id));
-        execution.before(proposal);
+        prepare(proposal);
         long row = intoOutbox(proposal, ready.get(), who);
         boolean first = unitOfWork.inControlDatabase(session -> {
             Proposal stored = session.find(Proposal.class, id, LockModeType.PESSIMISTIC_WRITE);
@@ -55,6 +59,20 @@ class SendingProposals {
             return mine;
         });
         return first ? execution.after(proposal, who) : Optional.empty();
+    }
+
+    /** Another web node may do the same at this moment. The next try then finds its rows. */
+    private void prepare(Proposal proposal) {
+        for (int collisions = 0; ; collisions++) {
+            try {
+                execution.before(proposal);
+                return;
+            } catch (ConstraintViolationException e) {
+                if (collisions == COLLISIONS_MAX) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private long intoOutbox(Proposal proposal, ProposalSignatures ballot, SignedIn who) {

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 class SendingProposalsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final int READERS = 3;
     private static final int ROUNDS = 8;
 
     private final Databases databases = APPLICATION.the(Databases.class);
@@ -40,16 +41,30 @@ class SendingProposalsTest {
                 .orElseThrow()
                 .id();
 
-        try (ExecutorService requests = Executors.newFixedThreadPool(READERS)) {
+        Callable<List<Proposals.View>> onAnotherNode = () -> {
+            APPLICATION.as(operator, () -> senderOfAnotherNode().send(id));
+            return listing.call();
+        };
+        List<Callable<List<Proposals.View>>> readers = List.of(listing, listing, onAnotherNode, onAnotherNode);
+        try (ExecutorService requests = Executors.newFixedThreadPool(readers.size())) {
             for (int round = 0; round < ROUNDS; round++) {
                 databases.of(brand.id(), Sql.of("DELETE FROM partner")::update);
                 databases.control(Sql.of("UPDATE proposal SET state = 'READY' WHERE id = ?", id)::update);
-                for (Future<List<Proposals.View>> listed : requests.invokeAll(Collections.nCopies(READERS, listing))) {
+                for (Future<List<Proposals.View>> listed : requests.invokeAll(readers)) {
                     assertThat(listed.get())
                             .noneMatch(view -> view.id().equals(id) && view.state() == Proposal.State.READY);
                 }
                 assertThat(APPLICATION.the(Partners.class).all(brand.id())).hasSize(1);
             }
         }
+    }
+
+    private static SendingProposals senderOfAnotherNode() {
+        return new SendingProposals(
+                APPLICATION.the(UnitOfWork.class),
+                APPLICATION.the(Outbox.class),
+                APPLICATION.the(Keyring.class),
+                APPLICATION.the(ProposalExecution.class),
+                APPLICATION.the(ProposalReader.class));
     }
 }
