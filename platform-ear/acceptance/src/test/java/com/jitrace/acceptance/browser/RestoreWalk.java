@@ -41,12 +41,21 @@ public final class RestoreWalk {
 
     private static void nameTheLostLot(Desk desk) {
         Page page = desk.follow("Name the lots that were lost").page();
+        String product = page.getByTestId("lost-lots")
+                .locator("tbody tr:has(a) td")
+                .first()
+                .innerText()
+                .strip();
+        desk.click("add-lot")
+                .chooseLabel("product", product)
+                .fill("lot", "L-again")
+                .click("save-lot");
         desk.click(page.getByTestId("lost-lots").locator("tbody a"));
         assertThat(page.getByTestId("last")).hasValue("4");
-        desk.fill("later-lot", "L-again").click("name-lot");
+        desk.fill("later-lot", "L-mistyped").click("name-lot").isRefused("first add the lot");
+        desk.fill("later-lot", "L-again").click("name-lot").isTold("get the lot");
         assertThat(page.getByTestId("restored")).containsText("may be missing");
         assertThat(page.getByTestId("restored")).not().containsText("no green answer");
-        DeskSteps.until(DeskSteps.go(desk, "lots"), "[data-testid=lot-label]", "L-again");
     }
 
     private static Locator lostRow(Page page, String text) {

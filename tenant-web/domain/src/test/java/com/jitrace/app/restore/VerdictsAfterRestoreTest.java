@@ -14,11 +14,14 @@ import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.goods.adoption.AdoptingSerials;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -39,6 +42,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,12 +112,22 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
                 .containsExactly(
                         new UnnamedLots.Range(goods.ref(), 0, 4, false),
                         new UnnamedLots.Range(recalled.ref(), 0, 4, true));
+        assertThat(naming(goods, 2, 2, TestChannel.LOT))
+                .isInstanceOfSatisfying(
+                        Recorded.NotRecorded.class,
+                        refused -> assertThat(refused.refusals())
+                                .extracting(Refusal::code)
+                                .containsExactly("capture.lot-lost"));
+        saveLot(product, "2020-01-31");
         nameLot(goods, 2, 2);
+        assertThat(scanned(goods.code(2)).headline()).containsIgnoringCase("expir");
+        saveLot(product, "");
         assertThat(scanned(goods.code(2)).colour()).isEqualTo("green");
         assertThat(asAdmin(lostLots::ranges))
                 .extracting(range -> range.firstIndex() + "-" + range.lastIndex())
                 .containsExactly("0-1", "3-4", "0-4");
         assertThat(asAdmin(lostLots::anyToName)).isTrue();
+        TestChannel.certified(naming(goods, 2, 2, "Corrected"));
         nameLot(goods, 0, 1);
         nameLot(goods, 3, 4);
         assertThat(asAdmin(lostLots::anyToName)).isFalse();
@@ -210,9 +224,19 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     }
 
     private void nameLot(TestChannel goods, int first, int last) {
-        TestChannel.certified(asAdmin(() -> APPLICATION
-                .the(RecordingMovements.class)
-                .record(new NameLot(goods.items(first, last), TestChannel.LOT))));
+        TestChannel.certified(naming(goods, first, last, TestChannel.LOT));
+    }
+
+    private Recorded naming(TestChannel goods, int first, int last, String lot) {
+        return asAdmin(
+                () -> APPLICATION.the(RecordingMovements.class).record(new NameLot(goods.items(first, last), lot)));
+    }
+
+    private void saveLot(String product, String expires) {
+        asAdmin(() -> APPLICATION
+                .the(DatingLots.class)
+                .save(new LotForm(product, TestChannel.LOT, Map.of(LotForm.EXPIRES, expires))));
+        APPLICATION.settle();
     }
 
     private TestChannel released(String product) {

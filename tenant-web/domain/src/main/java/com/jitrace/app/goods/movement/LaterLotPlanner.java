@@ -4,9 +4,12 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.release.UnnamedLots;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,13 +24,16 @@ class LaterLotPlanner {
     private final MovementRules rules;
     private final Recording recording;
     private final Lots lots;
+    private final UnitOfWork unitOfWork;
 
     @Inject
-    LaterLotPlanner(SelectionResolver resolver, MovementRules rules, Recording recording, Lots lots) {
+    LaterLotPlanner(
+            SelectionResolver resolver, MovementRules rules, Recording recording, Lots lots, UnitOfWork unitOfWork) {
         this.resolver = resolver;
         this.rules = rules;
         this.recording = recording;
         this.lots = lots;
+        this.unitOfWork = unitOfWork;
     }
 
     MovementPlan plan(SignedIn who, NameLot command) {
@@ -43,6 +49,8 @@ class LaterLotPlanner {
         } else if (!Lots.isLabel(command.lot()) || products.size() != 1) {
             return MovementPlan.refused(
                     command.lot(), products.size() == 1 ? "capture.lot-form" : "capture.lot-one-product");
+        } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
+            return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
         Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
@@ -57,5 +65,19 @@ class LaterLotPlanner {
                                     .assigning(share.goods(), details)));
             return entries.send(who);
         });
+    }
+
+    /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */
+    private boolean wouldLoseDates(SignedIn who, ResolvedSelection goods, String product, String lot) {
+        Pieces items = BrandShare.looseItemsOf(goods.shares());
+        return unitOfWork.readDatabaseOf(
+                who.organisation(),
+                session -> lots.find(session, product, lot).isEmpty()
+                        && new UnnamedLots(session)
+                                .rangesIn(items.refs()).stream()
+                                        .filter(lost -> !lost.lotRecalled())
+                                        .anyMatch(lost -> !items.and(
+                                                        Pieces.of(lost.ref(), lost.firstIndex(), lost.lastIndex()))
+                                                .isEmpty()));
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.release;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Opening;
+import java.util.Collection;
 import java.util.List;
 import org.hibernate.Session;
 
@@ -22,13 +23,22 @@ public record UnnamedLots(Session session) {
                 > 0;
     }
 
-    /** Recalled lots come last. Runs are adjacent if the same number of other items lies before them. */
+    /** Recalled lots come last. */
     public List<Range> ranges(int rowsMax) {
+        return ranges(RUNS, rowsMax);
+    }
+
+    public List<Range> rangesIn(Collection<String> batchRefs) {
+        return ranges(Sql.of("? AND r.ref IN (?)", RUNS, batchRefs), Integer.MAX_VALUE);
+    }
+
+    /** Runs are adjacent if the same number of other items lies before them. */
+    private List<Range> ranges(Sql runs, int rowsMax) {
         return Sql.of("""
             SELECT ref, MIN(first_index) AS first_index, MAX(last_index) AS last_index, lot_recalled
             FROM (SELECT l.id, ? AS lot_recalled, r.ref, r.first_index, r.last_index, r.last_index + 1
                 - SUM(r.last_index - r.first_index + 1) OVER (PARTITION BY l.id, r.ref ORDER BY r.first_index) AS skipped
               FROM ?) runs
-            GROUP BY id, lot_recalled, ref, skipped ORDER BY lot_recalled, ref, MIN(runs.first_index) LIMIT ?""", RECALLED, RUNS, rowsMax).list(session, Range.class);
+            GROUP BY id, lot_recalled, ref, skipped ORDER BY lot_recalled, ref, MIN(runs.first_index) LIMIT ?""", RECALLED, runs, rowsMax).list(session, Range.class);
     }
 }

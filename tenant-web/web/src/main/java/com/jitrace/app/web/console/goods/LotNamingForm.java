@@ -26,7 +26,7 @@ public class LotNamingForm {
     LotNamingForm(RecordingMovements movements, MovementOutcome outcome, Here here) {
         this.movements = movements;
         this.outcome = outcome;
-        this.nextPage = here.text("of").equals("restore") ? "restore" : "lots";
+        this.nextPage = LotsPage.nextPage(here);
         range.setBatch(here.text("batch"));
         range.setFirst(itemNumber(here, "first"));
         range.setLast(itemNumber(here, "last"));
