@@ -41,19 +41,14 @@ public final class RestoreWalk {
 
     private static void nameTheLostLot(Desk desk) {
         Page page = desk.follow("Name the lots that were lost").page();
-        String product = page.getByTestId("lost-lots")
-                .locator("tbody tr:has(a) td")
-                .first()
-                .innerText()
-                .strip();
-        desk.click("add-lot")
-                .chooseLabel("product", product)
-                .fill("lot", "L-again")
-                .click("save-lot");
         desk.click(page.getByTestId("lost-lots").locator("tbody a"));
-        assertThat(page.getByTestId("last")).hasValue("4");
-        desk.fill("later-lot", "L-mistyped").click("name-lot").isRefused("first add the lot");
-        desk.fill("later-lot", "L-again").click("name-lot").isTold("get the lot");
+        assertThat(page.getByTestId("lost-items")).containsText("no. 1 to 4");
+        desk.fill("lot", "L-again").click("name-lot").isRefused("enter the expiry");
+        Screenshots.ofPage(page, "lost-lot");
+        assertThat(Accessibility.violations(page)).isEmpty();
+        String named = page.getByTestId("lost-items").innerText().replaceFirst(".*: ", "");
+        desk.tick("This lot does not expire").click("name-lot").isTold("get their lot");
+        assertThat(page.locator("[data-live=lost-lots]")).not().containsText(named);
         assertThat(page.getByTestId("restored")).containsText("may be missing");
         assertThat(page.getByTestId("restored")).not().containsText("no green answer");
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.consumer.message.SubscribingOwners;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
@@ -25,10 +26,12 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.restore.NamingLostLots.Form;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.text.Language;
@@ -109,9 +112,12 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
         assertThat(asAdmin(lostLots::ranges))
-                .containsExactly(
-                        new UnnamedLots.Range(goods.ref(), 0, 4, false),
-                        new UnnamedLots.Range(recalled.ref(), 0, 4, true));
+                .extracting(
+                        UnnamedLots.Range::ref,
+                        UnnamedLots.Range::firstIndex,
+                        UnnamedLots.Range::lastIndex,
+                        UnnamedLots.Range::lotRecalled)
+                .containsExactly(tuple(goods.ref(), 0, 4, false), tuple(recalled.ref(), 0, 4, true));
         assertThat(naming(goods, 2, 2, TestChannel.LOT))
                 .isInstanceOfSatisfying(
                         Recorded.NotRecorded.class,
@@ -131,6 +137,34 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         nameLot(goods, 0, 1);
         nameLot(goods, 3, 4);
         assertThat(asAdmin(lostLots::anyToName)).isFalse();
+    }
+
+    @Test
+    void aLostLotIsNamedAsAWholeAndNeverWithoutAnAnswerAboutItsExpiry() throws Exception {
+        String product = brand.product("Milk");
+        Backup saved = backUp();
+        TestChannel first = released(product);
+        TestChannel second = released(product);
+        TestChannel.certified(naming(first, 2, 2, "Other"));
+        APPLICATION.settleAndPublish();
+        restoreWithNewerChain(saved);
+        asAdmin(reviewing::close);
+        List<UnnamedLots.Range> lost = asAdmin(APPLICATION.the(LostLots.class)::ranges);
+        String large = lost.getFirst().lotId();
+        String other = lost.getLast().lotId();
+
+        assertThat(faultsOfNaming(large, new Form("Old", "", false))).containsExactly("restore.lot-expiry");
+        assertThat(faultsOfNaming(large, new Form("Old", "soon", false))).containsExactly("lots.day-bad");
+        assertThat(faultsOfNaming(large, new Form("Old", "2020-01-31", false))).isEmpty();
+
+        assertThat(List.of(first.code(0), first.code(4), second.code(2)))
+                .allSatisfy(code -> assertThat(scanned(code).headline()).containsIgnoringCase("expir"));
+        assertThat(faultsOfNaming(large, new Form("Olde", "", true))).containsExactly("restore.lot-done");
+        assertThat(faultsOfNaming(other, new Form("Old", "2099-01-31", false)))
+                .containsExactly("restore.lot-other-expiry");
+        assertThat(scanned(first.code(2)).isGoodNews()).isFalse();
+        assertThat(faultsOfNaming(other, new Form("Other", "", true))).isEmpty();
+        assertThat(scanned(first.code(2)).colour()).isEqualTo("green");
     }
 
     @Test
@@ -230,6 +264,13 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     private Recorded naming(TestChannel goods, int first, int last, String lot) {
         return asAdmin(
                 () -> APPLICATION.the(RecordingMovements.class).record(new NameLot(goods.items(first, last), lot)));
+    }
+
+    private List<String> faultsOfNaming(String lostLot, Form form) {
+        List<FieldFault> faults =
+                asAdmin(() -> APPLICATION.the(NamingLostLots.class).name(lostLot, form));
+        APPLICATION.settle();
+        return faults.stream().map(FieldFault::code).toList();
     }
 
     private void saveLot(String product, String expires) {

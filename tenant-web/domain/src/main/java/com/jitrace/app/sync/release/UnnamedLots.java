@@ -14,7 +14,8 @@ public record UnnamedLots(Session session) {
             Sql.of("l.id IN (SELECT target FROM rm_recall WHERE scope = 'lot' AND lifted_at = 0)");
 
     /** Consecutive items of one lot, counted from 0. */
-    public record Range(String ref, int firstIndex, int lastIndex, boolean lotRecalled) {}
+    public record Range(
+            String lotId, String productId, String ref, int firstIndex, int lastIndex, boolean lotRecalled) {}
 
     /** No item may leave a recalled lot, so those do not count. */
     public boolean anyToName() {
@@ -23,7 +24,7 @@ public record UnnamedLots(Session session) {
                 > 0;
     }
 
-    /** Recalled lots come last. */
+    /** Lot by lot, oldest first. Recalled lots come last. */
     public List<Range> ranges(int rowsMax) {
         return ranges(RUNS, rowsMax);
     }
@@ -32,13 +33,19 @@ public record UnnamedLots(Session session) {
         return ranges(Sql.of("? AND r.ref IN (?)", RUNS, batchRefs), Integer.MAX_VALUE);
     }
 
+    /** Empty for a recalled lot. */
+    public List<Range> rangesToName(String lotId) {
+        return ranges(Sql.of("? AND l.id = ? AND NOT (?)", RUNS, Sql.ascii(lotId), RECALLED), Integer.MAX_VALUE);
+    }
+
     /** Runs are adjacent if the same number of other items lies before them. */
     private List<Range> ranges(Sql runs, int rowsMax) {
         return Sql.of("""
-            SELECT ref, MIN(first_index) AS first_index, MAX(last_index) AS last_index, lot_recalled
-            FROM (SELECT l.id, ? AS lot_recalled, r.ref, r.first_index, r.last_index, r.last_index + 1
+            SELECT id AS lot_id, product_id, ref, MIN(first_index) AS first_index, MAX(last_index) AS last_index, lot_recalled
+            FROM (SELECT l.id, l.product_id, l.leaf_index, ? AS lot_recalled, r.ref, r.first_index, r.last_index, r.last_index + 1
                 - SUM(r.last_index - r.first_index + 1) OVER (PARTITION BY l.id, r.ref ORDER BY r.first_index) AS skipped
               FROM ?) runs
-            GROUP BY id, lot_recalled, ref, skipped ORDER BY lot_recalled, ref, MIN(runs.first_index) LIMIT ?""", RECALLED, runs, rowsMax).list(session, Range.class);
+            GROUP BY id, product_id, leaf_index, lot_recalled, ref, skipped
+            ORDER BY lot_recalled, leaf_index, ref, MIN(runs.first_index) LIMIT ?""", RECALLED, runs, rowsMax).list(session, Range.class);
     }
 }

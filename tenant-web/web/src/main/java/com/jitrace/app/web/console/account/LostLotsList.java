@@ -6,28 +6,28 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.restore.LostLots;
 import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
 import com.jitrace.app.web.console.layout.WorkWaiting;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the items whose lot a brand has to name again after a restore. They stay a task when the checklist is finished. */
 @Named
 @RequestScoped
 public class LostLotsList implements WorkWaiting {
-    /** Items are counted from 1. */
-    public record Row(String product, String batch, int first, int last, boolean recalled) {
-        /** Opens the dialog that names their lot, and returns to this page. */
-        public String link() {
-            return "/console/lots.xhtml?open=name&of=restore&batch=" + batch + "&first=" + first + "&last=" + last;
-        }
-    }
+    private static final int RANGES_SHOWN_MAX = 5;
+
+    /** @param items their first ranges, in words */
+    public record Row(String id, String product, String items, boolean recalled) {}
 
     private final LostLots lostLots;
     private final RestorePage page;
@@ -35,6 +35,7 @@ public class LostLotsList implements WorkWaiting {
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
+    private boolean cutOff;
 
     @Inject
     LostLotsList(LostLots lostLots, RestorePage page, KnownNames names, CurrentUser user, Shell shell) {
@@ -54,13 +55,24 @@ public class LostLotsList implements WorkWaiting {
 
     public List<Row> rows() {
         if (rows == null) {
-            rows = concerns(user.required()) ? withProducts(lostLots.ranges()) : List.of();
+            List<UnnamedLots.Range> ranges = concerns(user.required()) ? lostLots.ranges() : List.of();
+            cutOff = ranges.size() == LostLots.RANGES_MAX;
+            rows = ranges.isEmpty() ? List.of() : withProducts(ranges);
         }
         return rows;
     }
 
     public boolean isCutOff() {
-        return rows().size() == LostLots.RANGES_MAX;
+        return !rows().isEmpty() && cutOff;
+    }
+
+    /** The product and items of a lot, or "" if it is not lost. */
+    public String describe(String id) {
+        return rows().stream()
+                .filter(row -> row.id().equals(id))
+                .map(row -> row.product() + ": " + row.items())
+                .findFirst()
+                .orElse("");
     }
 
     private boolean concerns(SignedIn who) {
@@ -71,14 +83,25 @@ public class LostLotsList implements WorkWaiting {
         Map<String, KnownNames.BatchProduct> products = names.products(
                 ranges.stream().map(UnnamedLots.Range::ref).distinct().toList());
         return ranges.stream()
-                .map(range -> new Row(
-                        Optional.ofNullable(products.get(range.ref()))
+                .collect(Collectors.groupingBy(UnnamedLots.Range::lotId, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(lot -> new Row(
+                        lot.getFirst().lotId(),
+                        Optional.ofNullable(products.get(lot.getFirst().ref()))
                                 .map(KnownNames.BatchProduct::name)
                                 .orElse(""),
-                        range.ref(),
-                        range.firstIndex() + 1,
-                        range.lastIndex() + 1,
-                        range.lotRecalled()))
+                        inWords(lot),
+                        lot.getFirst().lotRecalled()))
                 .toList();
+    }
+
+    /** A recalled lot shows all its ranges, because the brand needs them to repeat the recall. */
+    private String inWords(List<UnnamedLots.Range> ranges) {
+        int shown = ranges.getFirst().lotRecalled() ? ranges.size() : RANGES_SHOWN_MAX;
+        return ranges.stream()
+                .limit(shown)
+                .map(range -> new ItemNumbers(range.ref(), range.firstIndex(), range.lastIndex()).in(shell.text()))
+                .collect(Collectors.joining(", ", "", ranges.size() > shown ? " …" : ""));
     }
 }

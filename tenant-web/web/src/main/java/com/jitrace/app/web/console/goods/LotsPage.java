@@ -91,12 +91,7 @@ public class LotsPage {
                 new HashMap<>(Map.of(LotForm.MADE, made, LotForm.EXPIRES, expires, LotForm.BEST_BEFORE, bestbefore));
         values.putAll(PackInputs.sent("lot"));
         values.values().removeIf(value -> value.isBlank() && here.text("id").isEmpty());
-        return messages.tell(nextPage(here), "lots.saved", dating.save(new LotForm(product, lot, values)));
-    }
-
-    /** The list of lost lots opens this page's dialogs too. */
-    static String nextPage(Here here) {
-        return here.text("of").equals("restore") ? "restore" : "lots";
+        return messages.tell("lots", "lots.saved", dating.save(new LotForm(product, lot, values)));
     }
 
     public String getProduct() {

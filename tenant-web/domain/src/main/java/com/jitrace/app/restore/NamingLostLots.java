@@ -1,0 +1,106 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives all items of a lot that a restore has lost their lot number and expiry again. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class NamingLostLots {
+    /** @param expires as it was typed, or "" */
+    public record Form(String label, String expires, boolean neverExpires) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Lots lots;
+    private final DatingLots dating;
+    private final RecordingMovements movements;
+
+    @Inject
+    NamingLostLots(UnitOfWork unitOfWork, Lots lots, DatingLots dating, RecordingMovements movements) {
+        this.unitOfWork = unitOfWork;
+        this.lots = lots;
+        this.dating = dating;
+        this.movements = movements;
+    }
+
+    /** Returns the faults. The expiry is stored first, so a failure leaves no item without it, and the call can be repeated for the rest. */
+    public List<FieldFault> name(String lostLotId, Form form) {
+        List<UnnamedLots.Range> ranges =
+                unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).rangesToName(lostLotId));
+        if (ranges.isEmpty()) {
+            return List.of(FieldFault.of("", "restore.lot-done"));
+        }
+        String product = ranges.getFirst().productId();
+        Optional<FieldFault> fault = expiryFault(product, form);
+        if (fault.isPresent()) {
+            return List.of(fault.get());
+        }
+        Map<String, String> days = form.expires().isBlank() ? Map.of() : Map.of(LotForm.EXPIRES, form.expires());
+        return switch (dating.save(new LotForm(product, form.label(), days))) {
+            case ListOutcome.NotStored refused -> refused.faults();
+            case ListOutcome.Stored stored -> assign(ranges, form.label());
+        };
+    }
+
+    /** A forgotten expiry would turn expired items green, and a wrong label must not change the expiry of another lot. */
+    private Optional<FieldFault> expiryFault(String product, Form form) {
+        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session -> lots.find(session, product, form.label())
+                .flatMap(lot -> lot.days().expires()));
+        String typed = form.expires().strip();
+        if (known.isPresent()) {
+            boolean agrees = !form.neverExpires()
+                    && (typed.isEmpty() || typed.equals(known.get().toString()));
+            return agrees
+                    ? Optional.empty()
+                    : Optional.of(FieldFault.of(LotForm.EXPIRES, "restore.lot-other-expiry", known.get()));
+        }
+        return typed.isEmpty() == form.neverExpires()
+                ? Optional.empty()
+                : Optional.of(FieldFault.of(LotForm.EXPIRES, "restore.lot-expiry"));
+    }
+
+    private List<FieldFault> assign(List<UnnamedLots.Range> ranges, String label) {
+        for (Selection portion : portions(ranges)) {
+            if (movements.record(new NameLot(portion, label)) instanceof Recorded.NotRecorded refused) {
+                return refused.refusals().stream()
+                        .map(refusal -> FieldFault.worded("", refusal.code(), refusal::sentence))
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+
+    /** A lot can have more items and batches than one record may name. */
+    private static List<Selection> portions(List<UnnamedLots.Range> ranges) {
+        Pieces all = Pieces.of(ranges.stream()
+                .map(range -> new Pieces.Stretch(range.ref(), new Run.Span(range.firstIndex(), range.lastIndex())))
+                .toList());
+        return all.items().stream()
+                .flatMap(batch -> ItemLists.portions(List.of(batch)).stream())
+                .<Selection>map(portion -> new Selection.OfRanges(Pieces.ofItems(portion).stretches().stream()
+                        .map(one -> new Selection.Range(
+                                one.ref(), one.span().first(), one.span().last()))
+                        .toList()))
+                .toList();
+    }
+}
