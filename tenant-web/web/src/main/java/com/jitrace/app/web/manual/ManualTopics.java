@@ -18,7 +18,7 @@ public final class ManualTopics {
             case "tasks" -> "guide/console.md#tasks";
             case "goods", "numbers", "item" -> "guide/console.md#goods-and-numbers";
             case "products", "product" -> "guide/console.md#products";
-            case "codes" -> "guide/console.md#codes";
+            case "codes" -> "guide/brand.md#order-codes-and-print-them";
             case "start" -> "guide/brand.md#make-your-first-label";
             case "applications", "proposals", "organisations" -> "guide/operator.md";
             case "supplies", "partrecords", "deliveries", "claim" -> "guide/supplier.md";
@@ -54,11 +54,11 @@ public final class ManualTopics {
             case "connections" -> "integrate/webhooks.md";
             case "routes", "route", "orders" -> "integrate/connectors.md";
             case "packs", "findings", "steps", "platform" -> "customise/industry-packs.md";
-            case "restore" -> "operate/backup.md#restore";
+            case "restore" -> "operate/backup.md#what-a-brand-has-to-do";
             case "mail" -> "operate/mail.md#who-gets-what";
             case "network" -> "operate/validators.md";
             case "licence", "customers", "customer", "legal" -> "operate/licences.md";
-            case "team", "account" -> "operate/security.md#people";
+            case "team", "account" -> "guide/console.md#your-account-and-team";
             case "factors" -> "operate/security.md#second-factor";
             case "security" -> "operate/security.md#security-log";
             case "leaving" -> "operate/security.md#leaving";
