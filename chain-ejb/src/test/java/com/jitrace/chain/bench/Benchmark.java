@@ -119,7 +119,7 @@ public final class Benchmark {
             Benchmark benchmark = new Benchmark(council.home, council.first.node(), council::cpuNanos);
             benchmark.client.settle(benchmark.load.beginning());
             benchmark.throughput("four, warm-up", benchmark.load.stories(400, 100, 1));
-            benchmark.throughput("four, batches of 100", benchmark.load.stories(500, 100, 1), 0.2);
+            benchmark.throughput("four, batches of 100", benchmark.load.stories(500, 100, 1), 0.27);
             benchmark.throughput("four, warm-up", benchmark.load.stories(6_000, 1, 1));
             benchmark.throughput("four, batches of 1", benchmark.load.stories(10_000, 1, 1), 0.038);
             benchmark.latency("four, warm-up", 100, 120);
@@ -175,7 +175,7 @@ public final class Benchmark {
                 cpu,
                 100 * verify.perSecond() / limit,
                 100 * cpu / verify.cpuMicros());
-        Ratio.atLeast("verify to signature checks, a second", verify.perSecond(), limit, 0.22);
+        Ratio.atLeast("verify to signature checks, a second", verify.perSecond(), limit, 0.29);
     }
 
     /** Compares the cost of an event on a short chain and on a chain with a million entries. */

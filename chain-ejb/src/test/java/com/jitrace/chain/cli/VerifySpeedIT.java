@@ -76,6 +76,6 @@ class VerifySpeedIT {
                 SALES,
                 seconds,
                 SALES / seconds);
-        ReferenceWork.atMost(jarAndArguments[0], seconds * 1e3, 520);
+        ReferenceWork.atMost(jarAndArguments[0], seconds * 1e3, 440);
     }
 }

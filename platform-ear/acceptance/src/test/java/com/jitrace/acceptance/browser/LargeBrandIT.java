@@ -47,12 +47,10 @@ import org.junit.jupiter.api.Test;
 class LargeBrandIT {
     private static final int VISITS = 21;
 
-    private static final double LIST_TIMES_MAX = 2;
-    private static final double ARRANGED_TIMES_MAX = 3;
+    private static final double PAGE_TIMES_MAX = 2;
     private static final double EXPORT_MILLIS_MAX = 300_000;
     private static final int EXPORTED_ROWS = 100_000;
     private static final String FORMULA = "=1+1 Wine";
-    private static final double OVERVIEW_TIMES_MAX = 4.5;
 
     /** Each page with words that it must show. */
     private static final String PAGES = """
@@ -136,8 +134,8 @@ class LargeBrandIT {
                 exportGoods(desk);
             }
             Assertions.assertAll(medians.entrySet().stream()
-                    .map(page -> () -> ReferenceWork.atMost(
-                            page.getKey(), page.getValue().doubleValue(), timesMax(page.getKey()))));
+                    .map(page -> () ->
+                            ReferenceWork.atMost(page.getKey(), page.getValue().doubleValue(), PAGE_TIMES_MAX)));
         }
     }
 
@@ -178,13 +176,6 @@ class LargeBrandIT {
             medians.put(page, median);
         });
         return medians;
-    }
-
-    private static double timesMax(String page) {
-        if (page.startsWith("home")) {
-            return OVERVIEW_TIMES_MAX;
-        }
-        return page.startsWith("numbers") || ARRANGED.contains(page + " |") ? ARRANGED_TIMES_MAX : LIST_TIMES_MAX;
     }
 
     private static void exportGoods(Desk desk) throws IOException {
