@@ -3,9 +3,6 @@ package com.jitrace.rules;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,9 +97,7 @@ public final class FloorPlan {
 
     /** All differences between the plan and the compiled classes and package-info files of a module; empty if there are none. */
     public List<String> differences(Path classes, Path sources) {
-        JavaClasses building = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importLocations(Set.of(Location.of(classes)));
+        JavaClasses building = CompiledClasses.in(classes);
         List<String> found = new ArrayList<>();
         Map<String, Set<String>> used = new TreeMap<>();
         QueryTexts queries = QueryTexts.of(building, sources);

@@ -4,7 +4,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class InjectedDependencies {
      */
     public static List<String> violations(Path classes, Path exceptions) throws IOException {
         Map<String, Integer> counts = new HashMap<>();
-        for (JavaClass bean : new ClassFileImporter().importPath(classes)) {
+        for (JavaClass bean : CompiledClasses.in(classes)) {
             counts.merge(bean.getSimpleName(), count(bean), Math::max);
         }
         return LIMIT.violations(counts, exceptions);

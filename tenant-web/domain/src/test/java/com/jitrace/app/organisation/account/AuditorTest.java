@@ -2,9 +2,9 @@ package com.jitrace.app.organisation.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -20,7 +20,7 @@ class AuditorTest {
     @Test
     void noUseCaseThatChangesSomethingLetsAnAuditorIn() {
         Set<String> open = new TreeSet<>();
-        for (var type : new ClassFileImporter().importPath(Path.of("target/classes"))) {
+        for (var type : CompiledClasses.ofThisModule()) {
             for (JavaMethod method : type.getMethods()) {
                 if (method.getModifiers().contains(JavaModifier.PRIVATE)) {
                     continue; // no role can call it

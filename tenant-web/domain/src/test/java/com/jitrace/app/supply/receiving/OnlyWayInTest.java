@@ -3,10 +3,9 @@ package com.jitrace.app.supply.receiving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.chain.entry.Receive;
+import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OnlyWayInTest {
     @Test
     void receiptsAreMadeAtTheGateAndWhereTheGateIsAskedAbout() {
-        JavaClasses classes = new ClassFileImporter().importPath(Path.of("target/classes"));
+        JavaClasses classes = CompiledClasses.ofThisModule();
         Set<String> makers = classes.stream()
                 .flatMap(found -> found.getConstructorCallsFromSelf().stream())
                 .filter(call -> call.getTargetOwner().isEquivalentTo(Receive.class))

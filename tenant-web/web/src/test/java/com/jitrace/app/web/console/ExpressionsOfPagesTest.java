@@ -2,8 +2,8 @@ package com.jitrace.app.web.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.inject.Named;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,10 +68,9 @@ class ExpressionsOfPagesTest {
     }
 
     private static Map<String, JavaClass> beans() {
-        return new ClassFileImporter()
-                .importPath(Path.of("target/classes")).stream()
-                        .filter(type -> type.isAnnotatedWith(Named.class))
-                        .collect(Collectors.toMap(ExpressionsOfPagesTest::name, type -> type));
+        return CompiledClasses.ofThisModule().stream()
+                .filter(type -> type.isAnnotatedWith(Named.class))
+                .collect(Collectors.toMap(ExpressionsOfPagesTest::name, type -> type));
     }
 
     private static Set<Path> pages() throws IOException {

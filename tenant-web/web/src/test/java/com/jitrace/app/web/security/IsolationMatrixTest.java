@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
@@ -50,8 +51,7 @@ class IsolationMatrixTest {
     void everythingThatAnswersStandsInTheMatrixAndNothingElseDoes() throws IOException {
         Set<String> built = new TreeSet<>(pages());
         built.addAll(servlets());
-        built.addAll(resources(new ClassFileImporter().importPath(Path.of("target/classes")))
-                .keySet());
+        built.addAll(resources(CompiledClasses.ofThisModule()).keySet());
         Set<String> listed =
                 lines().stream().map(line -> line[1] + " " + line[0]).collect(Collectors.toCollection(TreeSet::new));
         assertThat(listed).isEqualTo(built);
@@ -74,8 +74,7 @@ class IsolationMatrixTest {
             allowed.put("PAGE " + page, roles);
             allowed.put("SERVLET " + page, roles);
         });
-        resources(new ClassFileImporter().importPath(Path.of("target/classes")))
-                .forEach((resource, method) -> allowed.put(resource, roles(method)));
+        resources(CompiledClasses.ofThisModule()).forEach((resource, method) -> allowed.put(resource, roles(method)));
         String written = Files.readString(MATRIX);
         String generated =
                 written.lines().map(line -> withWho(line, allowed)).collect(Collectors.joining("\n", "", "\n"));
@@ -150,7 +149,7 @@ class IsolationMatrixTest {
         while (mapping.find()) {
             found.add("SERVLET " + mapping.group(1));
         }
-        for (JavaClass c : new ClassFileImporter().importPath(Path.of("target/classes"))) {
+        for (JavaClass c : CompiledClasses.ofThisModule()) {
             if (c.isAnnotatedWith(WebServlet.class)) {
                 WebServlet servlet = c.getAnnotationOfType(WebServlet.class);
                 Stream.concat(Arrays.stream(servlet.value()), Arrays.stream(servlet.urlPatterns()))
