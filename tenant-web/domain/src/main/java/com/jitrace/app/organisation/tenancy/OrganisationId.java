@@ -2,16 +2,26 @@ package com.jitrace.app.organisation.tenancy;
 
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 
 /** An organisation (brand, distributor, supplier, manufacturer, operator): 32 lower-case hex digits, random. */
 public record OrganisationId(String value) {
-    private static final Pattern FORM = Pattern.compile("[0-9a-f]{32}");
+    private static final int DIGITS = 32;
 
     public OrganisationId {
-        if (!FORM.matcher(value).matches()) {
+        if (!isWellFormed(value)) {
             throw new IllegalArgumentException("an organisation id is 32 hex digits, not: " + value);
         }
+    }
+
+    /** Without a regular expression, because each request makes dozens of ids. */
+    private static boolean isWellFormed(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char digit = value.charAt(i);
+            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+                return false;
+            }
+        }
+        return value.length() == DIGITS;
     }
 
     /**

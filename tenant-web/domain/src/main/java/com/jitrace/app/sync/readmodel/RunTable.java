@@ -251,14 +251,18 @@ public enum RunTable {
 
     void delete(Session session, List<Row> rows) {
         rows.forEach(row -> hints.note(row.ref(), row.run().first(), false));
-        Sql.delete(
-                session,
-                table,
-                rows.stream()
-                        .map(row -> Sql.of(
-                                "ref = ? AND first_index = ?",
-                                row.ref(),
-                                row.run().first()))
-                        .toList());
+        for (int from = 0; from < rows.size(); from += SPANS_PER_QUERY_MAX) {
+            Map<String, List<Integer>> startsByRef = new LinkedHashMap<>();
+            rows.subList(from, Math.min(rows.size(), from + SPANS_PER_QUERY_MAX))
+                    .forEach(row -> startsByRef
+                            .computeIfAbsent(row.ref(), first -> new ArrayList<>())
+                            .add(row.run().first()));
+            Sql.delete(
+                    session,
+                    table,
+                    startsByRef.entrySet().stream()
+                            .map(batch -> Sql.of("ref = ? AND first_index IN (?)", batch.getKey(), batch.getValue()))
+                            .toList());
+        }
     }
 }
