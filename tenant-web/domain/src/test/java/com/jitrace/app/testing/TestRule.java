@@ -7,7 +7,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A further rule for movements, which applies to nothing until a test switches it on. */
@@ -20,6 +22,7 @@ public class TestRule implements MovementRule {
 
     private final List<Movement> asked = new CopyOnWriteArrayList<>();
     private volatile boolean on;
+    private volatile Optional<Consumer<Movement>> watcher = Optional.empty();
 
     /** Refuses every movement during the work. */
     public <T> T refusing(Supplier<T> work) {
@@ -32,6 +35,16 @@ public class TestRule implements MovementRule {
         }
     }
 
+    /** Shows the watcher each movement that packs are asked about during the work, and refuses none. */
+    public <T> T watchingPacks(Consumer<Movement> asked, Supplier<T> work) {
+        watcher = Optional.of(asked);
+        try {
+            return work.get();
+        } finally {
+            watcher = Optional.empty();
+        }
+    }
+
     /** The movements that it refused during the last such work. */
     public List<Movement> asked() {
         return List.copyOf(asked);
@@ -39,11 +52,20 @@ public class TestRule implements MovementRule {
 
     @Override
     public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return on;
+        return on || watcher.isPresent();
+    }
+
+    @Override
+    public Stage stage() {
+        return watcher.isPresent() ? Stage.PACKS : MovementRule.super.stage();
     }
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        watcher.ifPresent(one -> one.accept(movement));
+        if (!on) {
+            return List.of();
+        }
         asked.add(movement);
         return List.of(REFUSAL);
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.geo.TypedPlace;
-import com.jitrace.app.goods.movement.EventTime;
+import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFile.FieldRow;

@@ -35,20 +35,32 @@ public final class CheckedSteps {
     private final int items;
 
     CheckedSteps(Draft draft, List<String> openedUnits) {
-        List<PlannedStep> good =
-                draft.steps.stream().filter(PlannedStep::isAccepted).toList();
-        this.organisation = draft.self;
+        this(draft.self, draft.steps, draft.entries, openedUnits);
+    }
+
+    /** One accepted step of the draft, with entries of its own. */
+    CheckedSteps(Draft draft, PlannedStep one) {
+        this(draft.self, List.of(one), PlannedEntry.of(draft, List.of(one)), List.of());
+    }
+
+    private CheckedSteps(
+            OrganisationId organisation,
+            List<PlannedStep> steps,
+            List<PlannedEntry> entries,
+            List<String> openedUnits) {
+        List<PlannedStep> good = steps.stream().filter(PlannedStep::isAccepted).toList();
+        this.organisation = organisation;
         this.accepted = good.stream().map(one -> one.step).toList();
-        this.refused = draft.steps.stream()
+        this.refused = steps.stream()
                 .filter(one -> !one.isAccepted())
                 .map(one -> new RefusedStep(one.step, List.copyOf(one.refusals), one.targetRefused, one.follows))
                 .toList();
-        this.entries = draft.entries;
+        this.entries = entries;
         this.openedUnits = openedUnits;
         this.items = ItemLists.count(ItemLists.joined(good.stream().flatMap(one -> one.items().stream())));
         StepRound.grouped(good.stream().filter(one -> !one.findings.isEmpty()).toList(), one -> one.step.row())
-                .forEach((row, steps) ->
-                        findingsByRow.put(row, Ruling.gravest(steps.stream().flatMap(one -> one.findings.stream()))));
+                .forEach((row, ofRow) ->
+                        findingsByRow.put(row, Ruling.gravest(ofRow.stream().flatMap(one -> one.findings.stream()))));
     }
 
     public List<Step> accepted() {

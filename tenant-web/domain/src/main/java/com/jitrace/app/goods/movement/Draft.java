@@ -41,6 +41,9 @@ final class Draft {
     /** Whether a refusal may come from a read model that lags behind the chain. */
     boolean mayBeOutdated;
 
+    /** Whether each row came as a request of its own, which packs must see without the others. */
+    boolean rowsAreRequests;
+
     private final Map<String, String> unitIds;
     private final Set<String> labelled = new HashSet<>();
 

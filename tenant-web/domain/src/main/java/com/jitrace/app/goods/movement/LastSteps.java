@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;

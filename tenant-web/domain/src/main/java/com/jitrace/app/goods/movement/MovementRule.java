@@ -5,7 +5,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import java.util.List;
 
-/** A reason to refuse movements. Each bean of this type is asked before one is recorded, whatever its procedure. */
+/**
+ * A reason to refuse movements. Each bean of this type is asked before one is recorded, whatever its procedure. Of the signed-in user it may consider
+ * only organisation and roles, because simultaneous sales of several users are judged together.
+ */
 public interface MovementRule {
     /** The rules of a stage are asked only when no earlier stage has refused. */
     enum Stage {

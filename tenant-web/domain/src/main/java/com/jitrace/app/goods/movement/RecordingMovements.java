@@ -36,6 +36,7 @@ public class RecordingMovements {
     private final StepChecker checker;
     private final StepWriter writer;
     private final NotingAttempts attempts;
+    private final SimultaneousSales sales;
 
     @Inject
     RecordingMovements(
@@ -43,12 +44,14 @@ public class RecordingMovements {
             MovementPlanner planner,
             StepChecker checker,
             StepWriter writer,
-            NotingAttempts attempts) {
+            NotingAttempts attempts,
+            SimultaneousSales sales) {
         this.unitOfWork = unitOfWork;
         this.planner = planner;
         this.checker = checker;
         this.writer = writer;
         this.attempts = attempts;
+        this.sales = sales;
     }
 
     /** For a caller that refuses a role before it reads the request. */
@@ -73,6 +76,12 @@ public class RecordingMovements {
     public Recorded record(MovementCommand command, Map<String, String> values) {
         SignedIn who = unitOfWork.user();
         MovementRoles.require(unitOfWork, command);
+        return command instanceof SellGoods sale
+                ? sales.record(who, sale, values, () -> recordAlone(who, command, values))
+                : recordAlone(who, command, values);
+    }
+
+    private Recorded recordAlone(SignedIn who, MovementCommand command, Map<String, String> values) {
         MovementPlan plan = planner.plan(who, command, values);
         if (!(plan instanceof MovementPlan.Refused refused)) {
             return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -55,9 +56,26 @@ class StepChecker {
     CheckedSteps check(OrganisationId self, List<Step> steps) {
         // to check one refused step twice costs less than a further query for each sale
         long height = steps.size() > 1 ? height(self) : -1;
-        return checked(Optional.of(draft(self, steps))
+        return checked(Optional.of(decideAll(resolver.read(self, steps)))
                 .filter(draft -> !draft.mayBeOutdated || !hasNewerBlocks(self, height))
-                .orElseGet(() -> draft(self, steps)));
+                .orElseGet(() -> decideAll(resolver.read(self, steps))));
+    }
+
+    /**
+     * Checks sales of which each is a request of its own, and returns the accepted ones by their row. It returns none while the state of the goods
+     * cannot be predicted, because that may be possible for each sale alone.
+     */
+    Map<Integer, CheckedSteps> checkRequests(OrganisationId self, List<Step> sales) {
+        Draft draft = resolver.read(self, sales);
+        if (!draft.goods.isReliable()) {
+            return Map.of();
+        }
+        draft.rowsAreRequests = true;
+        Map<Integer, CheckedSteps> accepted = new TreeMap<>();
+        decideAll(draft).steps.stream()
+                .filter(PlannedStep::isAccepted)
+                .forEach(one -> accepted.put(one.step.row(), new CheckedSteps(draft, one)));
+        return accepted;
     }
 
     private boolean hasNewerBlocks(OrganisationId self, long height) {
@@ -69,8 +87,7 @@ class StepChecker {
         return databases.read(self, session -> model.cursor(session).height());
     }
 
-    private Draft draft(OrganisationId self, List<Step> steps) {
-        Draft draft = resolver.read(self, steps);
+    private Draft decideAll(Draft draft) {
         StepRound round = new StepRound();
         for (PlannedStep next : draft.steps) {
             if (!joins(draft, round, next)) {

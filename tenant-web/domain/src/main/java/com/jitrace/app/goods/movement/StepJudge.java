@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Asks the rules about a round of steps, stage by stage, and gives each step the refusals and findings that concern it. */
 @ApplicationScoped
@@ -36,12 +37,15 @@ class StepJudge {
             }
             List<MovementRule> asked = rules.of(stage, Movement.Procedure.PLAIN, act);
             if (!asked.isEmpty()) {
+                boolean singly = draft.rowsAreRequests && stage == MovementRule.Stage.PACKS;
                 StepRound.grouped(
                                 open.stream()
                                         .filter(one -> one.predictable || !needsState)
                                         .toList(),
                                 one -> RuleQuestion.of(one, stage))
-                        .forEach((question, steps) -> decide(round, steps, some -> ask(draft, asked, question, some)));
+                        .forEach((question, steps) -> (singly ? steps.stream().map(List::of) : Stream.of(steps))
+                                .forEach(together ->
+                                        decide(round, together, some -> ask(draft, asked, question, some))));
             }
         }
         actions.check(draft, round);

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,9 +21,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.hibernate.Session;
 
 /** Writes the entries of checked steps, with their lots, labels and despatches. */
@@ -46,6 +51,24 @@ class StepWriter {
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
     Function<Session, Recorded> of(SignedIn who, CheckedSteps checked) {
+        return ofRequests(Map.of(0, checked), row -> who).andThen(written -> Objects.requireNonNull(written.get(0)));
+    }
+
+    /** The same for the steps of several users of one organisation, with a decision for each row. */
+    Function<Session, Map<Integer, Recorded>> ofRequests(Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
+        Map<Integer, BiFunction<Session, List<Opening>, Recorded>> writers = new TreeMap<>();
+        byRow.forEach((row, checked) -> writers.put(row, prepare(user.apply(row), checked)));
+        return session -> {
+            List<Opening> openings = new ArrayList<>();
+            Map<Integer, Recorded> written = new HashMap<>();
+            writers.forEach((row, write) -> written.put(row, write.apply(session, openings)));
+            Opening.insertMissing(session, openings);
+            return written;
+        };
+    }
+
+    /** The result adds the openings of its commitments to the list, which the caller stores. */
+    private BiFunction<Session, List<Opening>, Recorded> prepare(SignedIn who, CheckedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
@@ -53,7 +76,7 @@ class StepWriter {
         }
         Map<String, Party> advised = shipments.addressees(checked.entries());
         Map<String, String> opened = openLotsOfBrands(checked);
-        return session -> write(session, who, checked, advised, new HashMap<>(opened));
+        return (session, openings) -> write(session, who, checked, advised, new HashMap<>(opened), openings);
     }
 
     /** The ids of the lots that a contract manufacturer names, by {@link Draft#lotKey}. */
@@ -83,7 +106,8 @@ class StepWriter {
             SignedIn who,
             CheckedSteps checked,
             Map<String, Party> advised,
-            Map<String, String> lotIds) {
+            Map<String, String> lotIds,
+            List<Opening> openings) {
         List<BrandShare> received = checked.entries().stream()
                 .filter(entry -> entry.action() instanceof Action.Receive)
                 .map(PlannedEntry::share)
@@ -99,7 +123,7 @@ class StepWriter {
         labels.keepAll(session, numbers);
         List<Long> rows = new ArrayList<>();
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
-            rows.addAll(send(session, who, ofOneAct, advised, lotIds));
+            rows.addAll(send(session, who, ofOneAct, advised, lotIds, openings));
         }
         Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent())
@@ -127,7 +151,8 @@ class StepWriter {
             SignedIn who,
             List<PlannedEntry> planned,
             Map<String, Party> advised,
-            Map<String, String> lotIds) {
+            Map<String, String> lotIds,
+            List<Opening> openings) {
         Recording.Entries entries =
                 recording.begin(session, planned.getFirst().event().act().written());
 
@@ -139,7 +164,7 @@ class StepWriter {
                     entry.pallet(),
                     (same, details) -> entry.statements(details, lot(session, entry, lotIds)));
         }
-        if (!(entries.send(who) instanceof Recorded.Waiting waiting)) {
+        if (!(entries.send(who, openings::addAll) instanceof Recorded.Waiting waiting)) {
             throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
         }
         shipments.write(session, planned, waiting, advised);

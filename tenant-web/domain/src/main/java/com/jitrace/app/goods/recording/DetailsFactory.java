@@ -36,7 +36,7 @@ class DetailsFactory {
     Optional<Details> of(Session session, Recording.Event event, BrandShare share) {
         Series series = series(session);
         Optional<Details> details = series.of(event, share);
-        series.storeOpenings();
+        Opening.insertMissing(session, series.openings());
         return details;
     }
 
@@ -79,8 +79,8 @@ class DetailsFactory {
                     .withAuth(authorisation.id());
         }
 
-        void storeOpenings() {
-            Opening.insertMissing(session, openings);
+        List<Opening> openings() {
+            return List.copyOf(openings);
         }
 
         private Details details(Recording.Event event) {

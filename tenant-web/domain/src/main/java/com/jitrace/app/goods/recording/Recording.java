@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -131,10 +133,15 @@ public class Recording {
 
         /** Writes nothing when a brand never authorised this organisation. */
         public Recorded send(SignedIn who) {
+            return send(who, openings -> Opening.insertMissing(session, openings));
+        }
+
+        /** @param store takes what opens the commitments, and must store it in this transaction */
+        public Recorded send(SignedIn who, Consumer<List<Opening>> store) {
             if (neverAuthorised) {
                 return new Recorded.NotRecorded(List.of(new Refusal("", AuthorisationChoice.NEVER_AUTHORISED)));
             }
-            details.storeOpenings();
+            store.accept(details.openings());
             List<Long> rows = new ArrayList<>();
             byParty.forEach((party, portions) -> portions.all()
                     .forEach(statements ->

@@ -188,6 +188,11 @@ public class Databases {
         return late;
     }
 
+    /** Whether this thread works under a {@link LateCommit}, so that no other thread can write for it. */
+    public boolean commitsLate() {
+        return lateCommits.get() != null;
+    }
+
     void endLateCommit() {
         lateCommits.remove();
     }

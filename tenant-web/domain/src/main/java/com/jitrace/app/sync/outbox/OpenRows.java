@@ -2,6 +2,7 @@ package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
@@ -23,6 +24,9 @@ record OpenRows(Session session) {
 
     /** Searching the text of each basket for more batches would take longer than reading all baskets. */
     private static final int SEARCHED_BATCHES_MAX = 20;
+
+    /** For more ranges, the pending single sales between them are read too. */
+    private static final int SEARCHED_RANGES_MAX = 64;
 
     private static final int DETAIL_CHARACTERS_MAX = 500;
     private static final String IS_OPEN = "state IN ('WAITING', 'SUBMITTED')";
@@ -91,7 +95,14 @@ record OpenRows(Session session) {
                                 "statements LIKE ?",
                                 Sql.containing('"' + ref + '"')))));
         List<Sql> indexed = new ArrayList<>(List.of(Sql.of("open_item = ?", NO_SINGLE_ITEM)));
-        ends.values().forEach(hull -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", hull.getMin(), hull.getMax())));
+        List<Ranges.Range> ranges =
+                items.stream().flatMap(some -> some.ranges().ranges().stream()).toList();
+        if (ranges.size() <= SEARCHED_RANGES_MAX) {
+            ranges.forEach(range -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", range.first(), range.last())));
+        } else {
+            ends.values()
+                    .forEach(hull -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", hull.getMin(), hull.getMax())));
+        }
         return Sql.of(
                         "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE (?) AND "
                                 + IS_OPEN + " AND (?) ORDER BY id LIMIT ?",

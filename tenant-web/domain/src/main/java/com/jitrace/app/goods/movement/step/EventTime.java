@@ -1,4 +1,4 @@
-package com.jitrace.app.goods.movement;
+package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.table.CellFormat;
 import com.jitrace.app.text.WrittenTime;

@@ -1,0 +1,243 @@
+package com.jitrace.app.goods.movement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.limit.group.RequestGroups;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.LateCommit;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.testing.Crash;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestRule;
+import com.jitrace.app.testing.WaitingThreads;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Sales that share a check and a transaction have the results that they would have alone. */
+class SimultaneousSalesTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final Databases DATABASES = APPLICATION.the(Databases.class);
+    private static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "Hamburg");
+    private static final PlaceInput MUNICH = new PlaceInput("DE-BY", "Munich");
+    private static final Recorded HELD_UP = new Recorded.NotRecorded(List.of(TestRule.REFUSAL));
+
+    /** The shop has the items 0 to 49, and the brand 50 to 59. */
+    private final TestChannel channel = TestChannel.of("Busy");
+
+    private final SignedIn till = channel.shop().person(Role.DISTRIBUTOR);
+    private final List<Integer> soldAlone = new CopyOnWriteArrayList<>();
+    private final SimultaneousSales sales = new SimultaneousSales(
+            DATABASES,
+            APPLICATION.the(StepChecker.class),
+            APPLICATION.the(StepWriter.class),
+            APPLICATION.the(CurrentUser.class),
+            Duration.ofHours(1));
+
+    private record Sale(SignedIn who, int item, PlaceInput where) {}
+
+    SimultaneousSalesTest() {
+        channel.ship(channel.items(0, 49));
+        channel.receive(channel.items(0, 49));
+    }
+
+    @AfterEach
+    void settle() {
+        APPLICATION.settle();
+    }
+
+    @Test
+    @Tag("mysql")
+    void eachSaleOfAGroupIsADecisionOfItsOwnUserWithItsOwnCity() {
+        SignedIn other = channel.shop().anotherPerson(Role.DISTRIBUTOR);
+
+        List<Recorded> results = sell(sale(3), new Sale(other, 4, HAMBURG), new Sale(till, 30, MUNICH));
+        APPLICATION.settle();
+
+        assertThat(soldAlone).isEmpty();
+        assertThat(results.stream().map(this::author))
+                .containsExactly(till.accountId(), other.accountId(), till.accountId());
+        List<Verdict.Step> steps = IntStream.of(3, 4, 30)
+                .mapToObj(item -> verdict(item).journey().getLast())
+                .toList();
+        assertThat(steps).extracting(Verdict.Step::city).containsExactly("Hamburg", "Hamburg", "Munich");
+        assertThat(steps).extracting(step -> step.event().opening()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void refusedSalesDoNotStopTheOthersAndAnItemIsSoldOnlyOnce() {
+        List<Recorded> results = sell(sale(55), sale(1), sale(1), sale(2));
+        APPLICATION.settle();
+
+        assertThat(results.stream().map(SimultaneousSalesTest::refusal))
+                .containsExactly(BlockReason.NOT_HELD.code(), "", BlockReason.SOLD.code(), "");
+        assertThat(soldAlone).containsExactlyInAnyOrder(55, 1);
+        assertThat(verdict(2).state()).isEqualTo(State.SOLD);
+    }
+
+    @Test
+    void aUserDoesNotGetTheRolesOfAnother() {
+        SignedIn seller = channel.brand().person(Role.BRAND_USER);
+        SignedIn forOtherBrands = channel.brand().person(Role.DISTRIBUTOR);
+
+        List<Recorded> results = sell(
+                new Sale(seller, 50, HAMBURG), new Sale(forOtherBrands, 51, HAMBURG), new Sale(seller, 52, HAMBURG));
+
+        assertThat(results.stream().map(SimultaneousSalesTest::refusal))
+                .containsExactly("", "capture.needs-brand-role", "");
+    }
+
+    @Test
+    void packsSeeEachSaleAloneAndOneThatBreaksARuleFailsAlone() {
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<Recorded>> results = APPLICATION
+                .the(TestRule.class)
+                .watchingPacks(
+                        movement -> {
+                            seen.add(movement.shares().getFirst().count());
+                            if (movement.shares()
+                                            .getFirst()
+                                            .items()
+                                            .getFirst()
+                                            .ranges()
+                                            .last()
+                                    == 7) {
+                                throw new IllegalStateException("a faulty rule");
+                            }
+                        },
+                        () -> start(UnaryOperator.identity(), sale(6), sale(7), sale(8)));
+
+        assertThat(seen).containsOnly(1);
+        assertThatThrownBy(results.get(1)::join).hasRootCauseMessage("a faulty rule");
+        assertThat(List.of(results.get(0).join(), results.get(2).join())).hasOnlyElementsOfType(Recorded.Waiting.class);
+    }
+
+    @Test
+    void aCommitWithAnUnknownOutcomeFailsAllAndRefusesNone() throws Exception {
+        List<CompletableFuture<Recorded>> results = new Crash(1, Set.of("SimultaneousSales.together"))
+                .during(() -> start(UnaryOperator.identity(), sale(10), sale(11)));
+
+        assertThat(results).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(soldAlone).isEmpty();
+    }
+
+    @Test
+    void aRequestThatStoresItsAnswerKeepsItsOwnTransaction() {
+        AtomicInteger arrivals = new AtomicInteger();
+        UnaryOperator<Supplier<Recorded>> lastIsRolledBack = work -> () -> {
+            boolean commits = arrivals.incrementAndGet() < 3;
+            try (LateCommit late = DATABASES.commitLate(channel.shop().id(), session -> {})) {
+                Recorded recorded = work.get();
+                if (commits) {
+                    late.commit(session -> {});
+                }
+                return recorded;
+            }
+        };
+
+        assertThat(start(lastIsRolledBack, sale(20), sale(21)).stream().map(CompletableFuture::join))
+                .hasOnlyElementsOfType(Recorded.Waiting.class);
+        APPLICATION.settle();
+
+        assertThat(soldAlone).isEmpty();
+        assertThat(List.of(verdict(20).state(), verdict(21).state())).containsExactly(State.SOLD, State.OPEN);
+    }
+
+    @Test
+    void pendingSalesBetweenTheItemsOfAGroupAreNotRead() {
+        sell(sale(0), sale(20), sale(21));
+        BatchItems ends = new BatchItems(channel.ref(), Ranges.ofIndices(new int[] {0, 49}));
+
+        List<Outbox.OnTheWay> pending = DATABASES.read(
+                channel.shop().id(), session -> APPLICATION.the(Outbox.class).onTheirWay(session, List.of(ends), 10));
+
+        assertThat(pending).hasSize(1);
+    }
+
+    private Sale sale(int item) {
+        return new Sale(till, item, HAMBURG);
+    }
+
+    private List<Recorded> sell(Sale... all) {
+        return start(UnaryOperator.identity(), all).stream()
+                .map(CompletableFuture::join)
+                .toList();
+    }
+
+    /** They arrive in this order while an earlier sale of the first user is running. Returns when all have ended. */
+    private List<CompletableFuture<Recorded>> start(UnaryOperator<Supplier<Recorded>> around, Sale... all) {
+        CompletableFuture<Recorded> earlier = new CompletableFuture<>();
+        List<CompletableFuture<Recorded>> results = new ArrayList<>();
+        results.add(start(around, all[0], earlier::join));
+        for (Sale sale : all) {
+            results.add(start(around, sale, () -> alone(sale)));
+        }
+        earlier.complete(HELD_UP);
+        results.forEach(result -> result.exceptionally(failure -> HELD_UP).join());
+        return results.subList(1, results.size());
+    }
+
+    private CompletableFuture<Recorded> start(
+            UnaryOperator<Supplier<Recorded>> around, Sale sale, Supplier<Recorded> alone) {
+        return WaitingThreads.startUntilParkedIn(RequestGroups.class, () -> {
+            try (TestApplication.Request request = APPLICATION.request()) {
+                request.signIn(sale.who());
+                return around.apply(() -> sales.record(sale.who(), command(sale), Map.of(), alone))
+                        .get();
+            }
+        });
+    }
+
+    private Recorded alone(Sale sale) {
+        soldAlone.add(sale.item());
+        MovementPlan plan = APPLICATION.the(MovementPlanner.class).plan(sale.who(), command(sale), Map.of());
+        return DATABASES.of(sale.who().organisation(), plan.writer());
+    }
+
+    private SellGoods command(Sale sale) {
+        return new SellGoods(new Selection.Codes(List.of(channel.code(sale.item()))), sale.where());
+    }
+
+    private Verdict verdict(int item) {
+        return APPLICATION.the(Verifying.class).verify(channel.code(item));
+    }
+
+    private String author(Recorded recorded) {
+        Sql query = Sql.of("SELECT created_by FROM outbox WHERE id IN (?)", ((Recorded.Waiting) recorded).outboxIds());
+        return DATABASES.read(channel.shop().id(), query::texts).getFirst();
+    }
+
+    private static String refusal(Recorded recorded) {
+        return recorded instanceof Recorded.NotRecorded(List<Refusal> refusals)
+                ? refusals.getFirst().code()
+                : "";
+    }
+}
