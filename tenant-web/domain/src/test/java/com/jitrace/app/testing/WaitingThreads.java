@@ -1,10 +1,13 @@
 package com.jitrace.app.testing;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Starts work that will wait for other work, so that a test knows the order in which they arrive. */
 public final class WaitingThreads {
+    private static final long PAUSE_NANOS = 1_000_000;
+
     private WaitingThreads() {}
 
     /** Returns when the work is parked inside this class, or has ended. */
@@ -13,7 +16,7 @@ public final class WaitingThreads {
         CompletableFuture<T> result = CompletableFuture.supplyAsync(
                 work, task -> thread[0] = Thread.ofPlatform().daemon().start(task));
         while (!result.isDone() && !isParkedIn(where, thread[0].getStackTrace())) {
-            Thread.yield();
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
         return result;
     }

@@ -14,7 +14,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
+import org.hibernate.exception.JDBCConnectionException;
 
 /**
  * Checks the small sales that reach an organisation at the same time as one list, and writes them in one transaction. Each stays a decision of its own
@@ -96,7 +96,7 @@ class SimultaneousSales {
                 .toList();
     }
 
-    /** Empty if the list fails for a reason that may lie in one sale. A failure of the database is that of all. */
+    /** Empty if the list fails for a reason that may lie in one sale. A lost connection or a failed commit fails all. */
     private Map<Integer, Supplier<Recorded>> together(Key key, List<Sale> sales) {
         AtomicBoolean mayBeCommitted = new AtomicBoolean();
         try {
@@ -123,7 +123,7 @@ class SimultaneousSales {
             }
             return results;
         } catch (RuntimeException e) {
-            if (mayBeCommitted.get() || e instanceof PersistenceException) {
+            if (mayBeCommitted.get() || e instanceof JDBCConnectionException) {
                 throw e;
             }
             LOG.log(Level.FINE, "simultaneous sales failed together; each is repeated alone", e);

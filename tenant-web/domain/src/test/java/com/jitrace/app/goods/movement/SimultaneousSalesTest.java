@@ -27,6 +27,7 @@ import com.jitrace.app.testing.TestRule;
 import com.jitrace.app.testing.WaitingThreads;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
+import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,7 @@ class SimultaneousSalesTest {
                                             .ranges()
                                             .last()
                                     == 7) {
-                                throw new IllegalStateException("a faulty rule");
+                                throw new PersistenceException("a faulty rule");
                             }
                         },
                         () -> start(UnaryOperator.identity(), sale(6), sale(7), sale(8)));

@@ -64,11 +64,12 @@ class RequestGroupsTest {
                 .forEach(one -> assertThatThrownBy(one::join).cause().isInstanceOf(IllegalArgumentException.class));
 
         CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
-        WaitingThreads.startUntilParkedIn(
+        CompletableFuture<Integer> running = WaitingThreads.startUntilParkedIn(
                 RequestGroups.class, () -> groups.run("key", 5, one -> List.of(mayEnd.join() ? 1 : 0)));
         List<CompletableFuture<Integer>> later = start(6, 7, 8);
         mayEnd.complete(true);
 
+        assertThat(running.join()).isEqualTo(1);
         assertThat(later.stream().map(CompletableFuture::join)).containsExactly(60, 70, 80);
         assertThat(worked.getLast()).containsExactly(6, 7, 8);
     }
