@@ -5,10 +5,12 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +74,23 @@ public class HomePage {
 
     /** The signed-in user's unseen notifications. */
     public List<Todo> news() {
-        return unseen().stream()
-                .map(notice -> new Todo(notice.sentence(shell.text()), notice.link()))
+        return eachOnce(
+                unseen().stream()
+                        .map(notice -> new Todo(notice.sentence(shell.text()), notice.link()))
+                        .toList(),
+                shell.text());
+    }
+
+    /** Equal lines become one with their number, so that a till's refusals do not hide other news. */
+    static List<Todo> eachOnce(List<Todo> lines, Texts texts) {
+        return lines.stream()
+                .distinct()
+                .map(line -> {
+                    int times = Collections.frequency(lines, line);
+                    return times == 1
+                            ? line
+                            : new Todo(texts.say("home.news-repeated", line.what(), times), line.link());
+                })
                 .toList();
     }
 
