@@ -19,8 +19,8 @@ final class PoolUrl {
      * Server-side prepared statements are off, because they would survive a change of the database role; {@code cachePrepStmts} then caches only
      * the positions of the parameters. Several statements in one call are forbidden, because an SQL injection could use them to add a statement;
      * {@code rewriteBatchedStatements} sends many rows of one table at once, and allows several statements only within such a batch. With
-     * {@code useLocalSessionState} the driver does not ask the server for what it has set itself. It would also make a span for each statement,
-     * because the application server has the API of OpenTelemetry.
+     * {@code useLocalSessionState} the driver does not ask the server for what it has set itself. {@code openTelemetry} is off, because the driver
+     * would find that API in the application server and make a span for each statement.
      */
     static String of(String serverUrl, String options) {
         return serverUrl + Database.LOBBY

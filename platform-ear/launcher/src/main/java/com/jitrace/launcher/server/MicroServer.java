@@ -152,8 +152,7 @@ public final class MicroServer implements AutoCloseable {
             options.add("-XX:+UseTransparentHugePages");
             // What outlives a request is mostly cached, and copying it fifteen times makes each pause longer.
             options.add("-XX:MaxTenuringThreshold=2");
-            // G1's own threshold allows for a young generation of more than half the heap, so it would mark all the
-            // time.
+            // G1's adaptive threshold falls to the size of the live objects, and it then marks all the time.
             options.addAll(List.of("-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=65"));
             options.addAll(order.application().jvmOptions());
             options.addAll(List.of(
