@@ -69,7 +69,6 @@
     <class>com.jitrace.app.sync.readmodel.CertifiedProduct</class>
     <class>com.jitrace.app.sync.readmodel.CertifiedAuthorisation</class>
     <class>com.jitrace.app.sync.readmodel.CertifiedBatch</class>
-    <class>com.jitrace.app.sync.readmodel.ItemRun</class>
     <class>com.jitrace.app.sync.readmodel.ItemEvent</class>
     <class>com.jitrace.app.sync.readmodel.RecallFlag</class>
     <class>com.jitrace.app.goods.packing.SsccSerial</class>

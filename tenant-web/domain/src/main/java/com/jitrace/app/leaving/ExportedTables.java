@@ -20,6 +20,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.supply.link.SupplyRows;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.RunRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -91,7 +93,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             rest = databases.of(
                     organisation,
                     session -> page.stream(session, row -> {
-                        zip.line(json(row));
+                        lines(table, row).forEach(zip::line);
                         return behind(row, key);
                     }));
             zip.alive();
@@ -124,6 +126,25 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
         Object value = row.getObject(column);
         return Sql.of(
                 column + " > ? OR " + column + " = ? AND (?)", value, value, behind(row, key.subList(1, key.size())));
+    }
+
+    /** Stock and the items that were sold from it share a row, and get a line each. */
+    private static List<JsonObject> lines(String table, ResultSet row) throws SQLException {
+        return table.equals("rm_run")
+                ? RunRows.runsOf(row).stream().map(ExportedTables::line).toList()
+                : List.of(json(row));
+    }
+
+    private static JsonObject line(ItemRun run) {
+        JsonObjectBuilder json = JsonFactory.object();
+        run.columns().forEach((name, value) -> {
+            if (value instanceof Integer number) {
+                json.add(name, number);
+            } else {
+                json.add(name, value.toString());
+            }
+        });
+        return json.build();
     }
 
     private static JsonObject json(ResultSet row) throws SQLException {

@@ -3,6 +3,8 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.goods.despatch.DespatchRows;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.text.ItemNumbers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -81,15 +83,7 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
     private IndexRanges<Packing> packings(String ref, int first, int last, String holder) {
         IndexRanges<Packing> packings = new IndexRanges<>();
         packings.put(new IndexRanges.Range<>(first, last, Packing.NONE));
-        Sql.of(
-                        "SELECT r.first_index, r.last_index, COALESCE(c.sscc, r.unit), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
-                                + " LEFT JOIN unit_label c ON c.unit_id = r.unit LEFT JOIN unit_label p ON p.unit_id = u.inside"
-                                + " WHERE r.ref = ? AND r.first_index <= ? AND r.last_index >= ?",
-                        ref,
-                        last,
-                        first)
-                .list(session, row -> packing(row, ItemLine.Shipment.NONE))
-                .forEach(packings::put);
+        presentPackings(ref, first, last).forEach(packings::put);
         Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
         Sql.of(
                         "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
@@ -113,6 +107,30 @@ record ItemLines(Session session, String partner, Map<String, String> names) {
                 })
                 .forEach(packings::put);
         return packings;
+    }
+
+    private List<IndexRanges.Range<Packing>> presentPackings(String ref, int first, int last) {
+        Sql packed =
+                Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
+        Map<String, Packing> byUnit = new HashMap<>();
+        Sql.of(
+                        "SELECT u.id, COALESCE(c.sscc, u.id), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
+                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside WHERE ?",
+                        packed)
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Packing(row.getString(2), row.getString(3), ItemLine.Shipment.NONE)))
+                .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
+        return new RunRows(session)
+                .unmarkedWhere(packed).stream()
+                        .map(ItemRun::run)
+                        .map(run -> new IndexRanges.Range<>(
+                                run.first(),
+                                run.last(),
+                                byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
+                        .toList();
     }
 
     private static IndexRanges.Range<Packing> packing(ResultSet row, ItemLine.Shipment shipment) throws SQLException {

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Documents;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -18,9 +19,9 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.BatchItems;
-import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -144,16 +145,12 @@ public class RecalledGoods {
     }
 
     private static List<BatchItems> hulls(Session session, String party) {
-        return session
-                .createQuery(
-                        "select r.id.ref, min(r.id.firstIndex), max(r.lastIndex) from ItemRun r where r.addressee = '' and r.custodian ="
-                                + " :party or r.addressee > '' and (r.custodian = :party or r.addressee = :party) group by r.id.ref order by r.id.ref",
-                        Object[].class)
-                .setParameter("party", party)
-                .list()
-                .stream()
-                .map(row -> new BatchItems((String) row[0], Ranges.of((Integer) row[1], (Integer) row[2])))
-                .toList();
+        return new RunRows(session)
+                .bounds(Sql.of(
+                        "r.addressee = '' AND r.custodian = ? OR r.addressee > '' AND (r.custodian = ? OR r.addressee = ?)",
+                        party,
+                        party,
+                        party));
     }
 
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.chain.entry.Statement;
@@ -85,16 +86,22 @@ public class DatingLots {
                 offset));
     }
 
-    private static Sql items(String condition) {
-        return Sql.of("(SELECT SUM(r.last_index - r.first_index + 1) FROM rm_run r WHERE r.lot = l.id AND " + condition
-                + ")");
+    /** How many items of a row of runs count. */
+    private static Sql itemsOfRow(boolean withSold) {
+        return withSold
+                ? Sql.of("last_index - first_index + 1")
+                : Sql.of("IF(status = 'released', ?, NULL)", RunRows.UNMARKED_ITEMS);
+    }
+
+    private static Sql items(boolean withSold) {
+        return Sql.of("(SELECT SUM(?) FROM rm_run r WHERE r.lot = l.id)", itemsOfRow(withSold));
     }
 
     private List<LotRow> rows(Sql source) {
         Sql query = Sql.of(
                 "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ?, ?, l.attributes FROM ?",
-                items("TRUE"),
-                items("r.status = 'released'"),
+                items(true),
+                items(false),
                 source);
         return unitOfWork.inOwnDatabase(session -> query.list(
                 session,
@@ -129,9 +136,8 @@ public class DatingLots {
     private static Sql source(String text, String sort) {
         // one pass over the runs is faster than a look-up for each lot
         Sql sums = Sql.of(
-                "LEFT JOIN (SELECT lot, SUM(last_index - first_index + 1) AS total FROM rm_run USE INDEX (PRIMARY)"
-                        + " WHERE ? OR status = 'released' GROUP BY lot) s ON s.lot = l.id",
-                sort.equals("items"));
+                "LEFT JOIN (SELECT lot, SUM(?) AS total FROM rm_run USE INDEX (PRIMARY) GROUP BY lot) s ON s.lot = l.id",
+                itemsOfRow(sort.equals("items")));
         return Sql.of(
                 "production_lot l JOIN product p ON p.id = l.product_id ? WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
                 List.of("items", "unsold").contains(sort) ? sums : Sql.of(""),

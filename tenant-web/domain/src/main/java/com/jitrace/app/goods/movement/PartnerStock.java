@@ -4,7 +4,10 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.sync.readmodel.Units;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The goods of a brand that some partners hold or expect, in the brand's database and the caller's transaction. */
@@ -44,18 +48,21 @@ record PartnerStock(Session session, Party brand, Set<String> partners) {
     }
 
     private List<Held> runs() {
-        return Sql.of(
-                        "SELECT r.ref, r.first_index, r.last_index, r.custodian, r.unit, b.product_id FROM rm_run r JOIN rm_batch b ON b.ref = r.ref"
-                                + " WHERE r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?)) ORDER BY r.ref, r.first_index",
+        List<ItemRun> runs = new RunRows(session)
+                .unmarkedWhere(Sql.of(
+                        "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
                         partners,
-                        partners)
-                .list(
-                        session,
-                        row -> new Held(
-                                new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3))),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getString(6)));
+                        partners));
+        Map<String, String> products = CertifiedBatch.productsByRef(
+                session, runs.stream().map(ItemRun::ref).collect(Collectors.toSet()));
+        return runs.stream()
+                .flatMap(row -> Stream.ofNullable(products.get(row.ref()))
+                        .map(product -> new Held(
+                                new Pieces.Stretch(row.ref(), row.run().span()),
+                                row.run().state().custodian(),
+                                row.run().state().unit(),
+                                product)))
+                .toList();
     }
 
     private String outermost(Held held) {

@@ -4,11 +4,11 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecalledItems;
+import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.recalled.RecalledItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -60,12 +60,11 @@ public class CountingRecalled {
     }
 
     private static long count(Session session, GoodsGroup group, BitSet recalled) {
-        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ?", group.condition())
-                .list(
-                        session,
-                        run -> recalled.get(run.getInt(1), run.getInt(2) + 1).cardinality())
-                .stream()
-                .mapToLong(Integer::longValue)
-                .sum();
+        return new RunRows(session)
+                .unmarkedWhere(group.condition()).stream()
+                        .mapToLong(
+                                row -> recalled.get(row.run().first(), row.run().last() + 1)
+                                        .cardinality())
+                        .sum();
     }
 }

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.RunRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -18,8 +19,6 @@ import java.util.stream.Collectors;
 /** The printed lot numbers of goods that the caller has found in the signed-in organisation's read model. Only their brand knows every lot. */
 @ApplicationScoped
 public class KnownLots {
-    private static final String GROUP = "ref, custodian, addressee, IF(status = 'sold', region, place), status";
-
     private record GroupLot(GoodsGroup group, String lot) {}
 
     private final Databases databases;
@@ -54,8 +53,7 @@ public class KnownLots {
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((brand, refs) -> {
-                    Sql runs = Sql.of("rm_run WHERE ref IN (?) AND status IN (?)", refs, states);
-                    List<GroupLot> found = read(brand, runs);
+                    List<GroupLot> found = read(brand, refs, states);
                     Set<String> ids = found.stream().map(GroupLot::lot).collect(Collectors.toSet());
                     Map<String, String> labels = databases.read(brand, session -> Lots.labels(session, ids));
                     found.forEach(one -> Optional.ofNullable(labels.get(one.lot()))
@@ -64,10 +62,11 @@ public class KnownLots {
         return all;
     }
 
-    private List<GroupLot> read(OrganisationId brand, Sql runs) {
-        return databases.read(
-                brand,
-                session -> Sql.of("SELECT DISTINCT " + GROUP + ", lot FROM ? AND lot <> ''", runs)
-                        .list(session, row -> new GroupLot(ListingGoods.group(row), row.getString(6))));
+    private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
+        return databases.read(brand, session -> new RunRows(session).states(refs, statuses)).stream()
+                .filter(one -> !one.state().lot().isEmpty())
+                .map(one -> new GroupLot(
+                        GoodsGroup.of(one.ref(), one.state()), one.state().lot()))
+                .toList();
     }
 }

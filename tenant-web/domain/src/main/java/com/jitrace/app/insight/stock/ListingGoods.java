@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.RunRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -210,8 +211,11 @@ public class ListingGoods {
     }
 
     private static List<Selection.Range> ranges(Session session, GoodsGroup group) {
-        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ?", group.condition())
-                .list(session, run -> new Selection.Range(group.ref(), run.getInt(1), run.getInt(2)));
+        return new RunRows(session)
+                .unmarkedWhere(group.condition()).stream()
+                        .map(row -> new Selection.Range(
+                                row.ref(), row.run().first(), row.run().last()))
+                        .toList();
     }
 
     /** Items that are not released have no holder, and stand only in their brand's read model. */

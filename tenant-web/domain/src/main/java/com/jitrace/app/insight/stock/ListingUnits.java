@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.RunRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -86,9 +87,7 @@ public class ListingUnits {
                 sscc,
                 custody,
                 cases.size(),
-                Sql.of(
-                                "SELECT ref, SUM(last_index - first_index + 1) FROM rm_run WHERE unit IN (?) GROUP BY ref",
-                                within)
+                Sql.of("SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref", RunRows.UNMARKED_ITEMS, within)
                         .sums(session));
     }
 

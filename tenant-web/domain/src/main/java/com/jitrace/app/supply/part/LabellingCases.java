@@ -12,10 +12,15 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists a supplier's cases of parts and prints their labels. */
 @ApplicationScoped
@@ -51,22 +56,36 @@ public class LabellingCases {
         OrganisationId self = unitOfWork.user().organisation();
         List<String> parties =
                 organisations.parties(self).stream().map(Party::id).toList();
-        return unitOfWork.inDatabaseOf(
-                self,
-                session -> Sql.of(
-                                "SELECT unit, ref, MIN(first_index) AS lowest, MAX(last_index), SUM(last_index - first_index + 1) FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
-                                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, lowest LIMIT ?",
-                                parties,
-                                LABELS_MAX)
-                        .list(
-                                session,
-                                row -> new CaseLabel(
-                                        labels.sscc(session, row.getString(1)).orElse(row.getString(1)),
-                                        row.getString(2),
-                                        row.getInt(3),
-                                        row.getInt(4),
-                                        row.getInt(5))));
+        Sql query = Sql.of(
+                "SELECT unit, ref FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
+                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
+                parties,
+                LABELS_MAX);
+        return unitOfWork.inDatabaseOf(self, session -> {
+            List<BatchInCase> cases = query.list(session, BatchInCase.class);
+            Map<BatchInCase, List<ItemRun>> contents = new Units(session)
+                            .directlyInAny(cases.stream()
+                                    .map(BatchInCase::unit)
+                                    .distinct()
+                                    .toList())
+                            .stream()
+                            .collect(Collectors.groupingBy(
+                                    row -> new BatchInCase(row.run().state().unit(), row.ref())));
+            return cases.stream()
+                    .flatMap(one -> Stream.ofNullable(contents.get(one))
+                            .map(rows -> new CaseLabel(
+                                    labels.sscc(session, one.unit()).orElse(one.unit()),
+                                    one.ref(),
+                                    rows.getFirst().run().first(),
+                                    rows.getLast().run().last(),
+                                    rows.stream()
+                                            .mapToInt(row -> row.run().count())
+                                            .sum())))
+                    .toList();
+        });
     }
+
+    private record BatchInCase(String unit, String ref) {}
 
     /** The labels of these cases of one batch as PDF; empty when there are none. */
     public Optional<byte[]> labels(String ref) {

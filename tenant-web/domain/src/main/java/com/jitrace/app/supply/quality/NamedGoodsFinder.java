@@ -2,6 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
@@ -9,6 +10,7 @@ import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -102,12 +104,11 @@ class NamedGoodsFinder {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        Object[] ends = session.createQuery(
-                        "select min(r.id.firstIndex), max(r.lastIndex) from ItemRun r where r.id.ref = :ref",
-                        Object[].class)
-                .setParameter("ref", text)
-                .getSingleResult();
-        return ends[0] == null ? Optional.empty() : Optional.of(stretch(text, (Integer) ends[0], (Integer) ends[1]));
+        return new RunRows(session)
+                .bounds(Sql.of("r.ref = ?", text)).stream()
+                        .map(items -> Run.Span.of(items).getFirst())
+                        .map(span -> stretch(text, span.first(), span.last()))
+                        .findFirst();
     }
 
     private List<Origin.Stretch> own(Session session, Origin.Stretch some, Set<String> makers) {

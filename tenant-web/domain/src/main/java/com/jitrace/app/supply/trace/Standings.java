@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRows;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,31 +41,13 @@ public record Standings(List<Standing> all) {
         return state.status().equals(ItemState.SOLD) && !state.region().isEmpty() ? state.region() : state.place();
     }
 
-    /** Counts in the database, because a batch that is sold piece by piece has as many runs as items. */
     static Standings read(Session session, Origin.Stretch items) {
-        Run.Span span = items.span();
-        List<Object[]> rows = session.createQuery(
-                        "select r.status, r.custodian, r.addressee, r.region, r.place,"
-                                + " sum(case when r.lastIndex < :last then r.lastIndex else :last end"
-                                + " - case when r.id.firstIndex > :first then r.id.firstIndex else :first end + 1)"
-                                + " from ItemRun r where r.id.ref = :ref and r.id.firstIndex <= :last"
-                                + " and r.lastIndex >= :first"
-                                + " group by r.status, r.custodian, r.addressee, r.region, r.place",
-                        Object[].class)
-                .setParameter("ref", items.ref())
-                .setParameter("first", span.first())
-                .setParameter("last", span.last())
-                .list();
         Map<Standing, Long> counted = new LinkedHashMap<>();
         long told = 0;
-        for (Object[] row : rows) {
-            ItemState state = new ItemState(
-                    (String) row[0],
-                    new ItemState.Custody((String) row[1], (String) row[2], (String) row[4]),
-                    (String) row[3],
-                    "",
-                    "");
-            long count = ((Number) row[5]).longValue();
+        for (Map.Entry<ItemState, Long> group :
+                new RunRows(session).countByState(items.ref(), items.span()).entrySet()) {
+            ItemState state = group.getKey();
+            long count = group.getValue();
             counted.merge(
                     new Standing(state.status(), state.custodian(), state.addressee(), place(state), 0),
                     count,

@@ -20,10 +20,10 @@ public final class SimilarRows {
 
     public static final int ROWS_PER_INSERT_MAX = 2_000;
 
-    private final Map<List<?>, List<List<Integer>>> numbersByCommon = new LinkedHashMap<>();
+    private final Map<List<?>, List<List<Number>>> numbersByCommon = new LinkedHashMap<>();
 
-    /** The row's columns are those of the common values, and then those of the numbers. */
-    public void add(List<?> common, List<Integer> numbers) {
+    /** The row's columns are those of the common values, and then those of the whole numbers. */
+    public void add(List<?> common, List<Number> numbers) {
         numbersByCommon.computeIfAbsent(common, first -> new ArrayList<>()).add(numbers);
     }
 
@@ -37,7 +37,7 @@ public final class SimilarRows {
                 return;
             }
             for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT_MAX) {
-                List<List<Integer>> some = rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX));
+                List<List<Number>> some = rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX));
                 Sql.of(before + " SELECT ?, n.* FROM ? n" + after, common, table(some))
                         .execute(session);
             }
@@ -45,9 +45,9 @@ public final class SimilarRows {
         Sql.insert(session, before, others, after);
     }
 
-    private static Sql table(List<List<Integer>> rows) {
+    private static Sql table(List<List<Number>> rows) {
         String columns = IntStream.range(0, rows.getFirst().size())
-                .mapToObj(column -> "n" + column + " INT PATH '$[" + column + "]'")
+                .mapToObj(column -> "n" + column + " BIGINT PATH '$[" + column + "]'")
                 .collect(Collectors.joining(", "));
         // Java writes lists of whole numbers as JSON does
         return Sql.of("JSON_TABLE(?, '$[*]' COLUMNS (" + columns + "))", rows.toString());

@@ -89,11 +89,7 @@ final class MovementWriter {
                         .withAddressee(ship.to())
                         .withUnit("");
             case Receive receive -> released(state, author, step).withAddressee("");
-            case Sell sell ->
-                state.withStatus(ItemState.SOLD)
-                        .withCustodian(author)
-                        .withRegion(step.region())
-                        .withUnit("");
+            case Sell sell -> state.withCustodian(author).soldIn(step.region());
             case Return back -> released(state, author, step).withRegion("");
             case Cancel cancel ->
                 state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");

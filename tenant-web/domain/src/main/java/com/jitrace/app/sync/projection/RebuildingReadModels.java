@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.routing.BlockAudience;
 import com.jitrace.app.sync.routing.BlockPart;
 import jakarta.enterprise.context.ApplicationScoped;

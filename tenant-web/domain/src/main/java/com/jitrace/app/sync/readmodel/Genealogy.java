@@ -201,10 +201,7 @@ public record Genealogy(Session session) {
     }
 
     public List<ItemRun> itemsOf(String lot) {
-        return session.createQuery(
-                        "from ItemRun r where r.lot = :lot order by r.id.ref, r.id.firstIndex", ItemRun.class)
-                .setParameter("lot", lot)
-                .list();
+        return new RunRows(session).where(Sql.of("r.lot = ?", lot));
     }
 
     public Optional<CertifiedLot> lot(String id) {

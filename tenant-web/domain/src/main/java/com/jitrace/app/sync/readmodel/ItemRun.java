@@ -1,43 +1,31 @@
 package com.jitrace.app.sync.readmodel;
 
-import jakarta.persistence.Embeddable;
-import jakarta.persistence.EmbeddedId;
-import jakarta.persistence.Entity;
-import jakarta.persistence.Table;
-import java.io.Serializable;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 
-/** The row for items first…last of a batch that are all in one state; {@link Run} is the value. Only {@link RunBuffer} writes it. */
-@Entity
-@Table(name = "rm_run")
-public class ItemRun {
-    /** Batch and first index. */
-    @Embeddable
-    public record Id(String ref, int firstIndex) implements Serializable {}
-
-    @EmbeddedId
-    private Id id;
-
-    private int lastIndex;
-    private String status;
-    private String custodian;
-    private String addressee;
-    private String region;
-    private String place;
-    private String unit;
-    private String lot;
-
-    @SuppressWarnings("NullAway.Init")
-    protected ItemRun() {}
-
-    public String ref() {
-        return id.ref();
+/** A run with its batch. */
+public record ItemRun(String ref, Run run) {
+    /** As a row of its own, for exports and the digest; both depend on these names and their order. */
+    public Map<String, Object> columns() {
+        Map<String, Object> columns = new LinkedHashMap<>();
+        columns.put("ref", ref);
+        columns.put("first_index", run.first());
+        columns.put("last_index", run.last());
+        columns.put("status", run.state().status());
+        columns.put("custodian", run.state().custodian());
+        columns.put("addressee", run.state().addressee());
+        columns.put("region", run.state().region());
+        columns.put("place", run.state().place());
+        columns.put("unit", run.state().unit());
+        columns.put("lot", run.state().lot());
+        return columns;
     }
 
-    public Run run() {
-        return new Run(id.firstIndex(), lastIndex, state());
-    }
-
-    private ItemState state() {
-        return new ItemState(status, new ItemState.Custody(custodian, addressee, place), region, unit, lot);
+    /** Both as one run, if the other one continues this one in the same state. */
+    Optional<ItemRun> join(ItemRun next) {
+        return ref.equals(next.ref) && run.isContinuedBy(next.run)
+                ? Optional.of(new ItemRun(ref, new Run(run.first(), next.run.last(), run.state())))
+                : Optional.empty();
     }
 }

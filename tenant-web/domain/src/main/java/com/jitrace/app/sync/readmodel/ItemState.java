@@ -76,6 +76,11 @@ public record ItemState(String status, Custody custody, String region, String un
         return new ItemState(status, custody, region, unit, madeIn);
     }
 
+    /** After a sale by its custodian, which takes it out of its unit. */
+    public ItemState soldIn(String soldRegion) {
+        return new ItemState(SOLD, custody, soldRegion, "", lot);
+    }
+
     /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian. */
     public ItemState asBefore(ItemState prior) {
         Custody back =

@@ -96,7 +96,7 @@ public class ReadModel {
     /** The runs of a batch that overlap first…last, ascending. */
     public List<Run> runs(Session session, String ref, int first, int last) {
         return RunTable.READ_MODEL.read(session, ref, List.of(new Run.Span(first, last))).stream()
-                .filter(run -> run.last() >= first)
+                .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
 
@@ -106,18 +106,22 @@ public class ReadModel {
         void is(int first, int last, String status, String custodian, String addressee);
     }
 
-    /** Reads the runs that have one of these items, and longer runs near them; without entities, for sums over many runs. */
+    /** Reads the runs that have one of these items, and others near them; with few columns, for sums over many runs. */
     public void standings(Session session, String ref, BitSet items, Standing standing) {
         Sql query = Sql.of(
                 """
-                SELECT first_index, last_index, status, custodian, addressee FROM rm_run FORCE INDEX (PRIMARY)
+                SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
                 WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
                 ref,
                 RunTable.READ_MODEL.startUpTo(ref, items.nextSetBit(0)),
                 items.length() - 1,
                 RunTable.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
-            standing.is(row.getInt(1), row.getInt(2), row.getString(3), row.getString(4), row.getString(5));
+            ItemState.Custody custody = new ItemState.Custody(row.getString(4), row.getString(5), "");
+            Run whole = new Run(row.getInt(1), row.getInt(2), new ItemState(row.getString(3), custody, "", "", ""));
+            for (Run run : new StoredRun(ref, whole, row.getLong(6), "").runs()) {
+                standing.is(run.first(), run.last(), run.state().status(), custody.custodian(), custody.addressee());
+            }
             return true;
         });
     }
@@ -129,9 +133,9 @@ public class ReadModel {
 
     /** How parties have to do with goods. */
     public enum Side {
-        IN_STOCK("r.custodian in (:parties) and r.addressee = '' and r.status = 'released'"),
-        INCOMING("r.addressee in (:parties)"),
-        SENT("r.custodian in (:parties) and r.addressee <> ''");
+        IN_STOCK("r.custodian IN (?) AND r.addressee = '' AND r.status = 'released'"),
+        INCOMING("r.addressee IN (?)"),
+        SENT("r.custodian IN (?) AND r.addressee <> ''");
 
         private final String condition;
 
@@ -142,23 +146,12 @@ public class ReadModel {
 
     /** Some of the runs on one side of these parties, by batch and index. */
     public List<ItemRun> held(Session session, List<String> parties, Side side, int offset, int rowsMax) {
-        if (parties.isEmpty()) {
-            return List.of();
-        }
-        return session.createQuery(
-                        "from ItemRun r where " + side.condition + " order by r.id.ref, r.id.firstIndex", ItemRun.class)
-                .setParameterList("parties", parties)
-                .setFirstResult(offset)
-                .setMaxResults(rowsMax)
-                .list();
+        return new RunRows(session).unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
     }
 
     /** The runs of items of a production lot. */
     public List<ItemRun> madeIn(Session session, String lot) {
-        return session.createQuery(
-                        "from ItemRun r where r.lot = :lot order by r.id.ref, r.id.firstIndex", ItemRun.class)
-                .setParameter("lot", lot)
-                .list();
+        return new RunRows(session).where(Sql.of("r.lot = ?", lot));
     }
 
     /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
@@ -175,8 +168,9 @@ public class ReadModel {
     /** Reads both by one statement, so that they agree also outside a transaction. */
     public StateAtCursor stateAtCursor(Session session, String ref, int index) {
         return Sql.of(
-                        "SELECT first_index, last_index, status, custodian, addressee, place, region, unit, lot, height, block_time, rights_height"
+                        "SELECT height, block_time, rights_height, ?"
                                 + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
+                        RunTable.READ_MODEL.columns(),
                         ref,
                         ref,
                         index,
@@ -184,10 +178,10 @@ public class ReadModel {
                 .list(
                         session,
                         row -> new StateAtCursor(
-                                row.getObject(2) == null || row.getInt(2) < index
+                                row.getObject("last_index") == null || row.getInt("last_index") < index
                                         ? ItemState.UNTOLD
-                                        : RunTable.READ_MODEL.state(row),
-                                new Cursor(row.getLong(10), row.getLong(11), row.getLong(12))))
+                                        : RunTable.READ_MODEL.row(row).stateOf(index),
+                                new Cursor(row.getLong(1), row.getLong(2), row.getLong(3))))
                 .getFirst();
     }
 

@@ -56,9 +56,13 @@ public record Run(int first, int last, ItemState state) {
         return last - first + 1;
     }
 
+    boolean isContinuedBy(Run next) {
+        return last + 1 == next.first && state.equals(next.state);
+    }
+
     /**
      * Applies a change to the items of some spans. Runs and spans must be ascending and disjoint; items in no run count as {@link ItemState#UNTOLD}.
-     * Equal neighbours are merged, so that equal histories give equal rows, and UNTOLD items get no run.
+     * Equal neighbours are merged, so that equal histories give equal runs, and UNTOLD items get no run.
      */
     public static List<Run> change(List<Run> runs, List<Span> spans, UnaryOperator<ItemState> change) {
         List<Run> out = new ArrayList<>();
@@ -118,14 +122,14 @@ public record Run(int first, int last, ItemState state) {
         return out;
     }
 
-    private static List<Run> merged(List<Run> runs) {
+    static List<Run> merged(List<Run> runs) {
         List<Run> out = new ArrayList<>();
         for (Run run : runs) {
             if (run.state.equals(ItemState.UNTOLD)) {
                 continue;
             }
             Run before = out.isEmpty() ? null : out.get(out.size() - 1);
-            if (before != null && before.last + 1 == run.first && before.state.equals(run.state)) {
+            if (before != null && before.isContinuedBy(run)) {
                 out.set(out.size() - 1, new Run(before.first, run.last, run.state));
             } else {
                 out.add(run);

@@ -24,20 +24,51 @@ public final class RunBuffer {
     private static final int GAP_ITEMS_MAX = 16;
 
     private static final class Batch {
-        private final Map<Integer, Run> stored = new HashMap<>();
-        private final NavigableMap<Integer, Run> present = new TreeMap<>();
+        private final Map<Integer, StoredRun> stored = new HashMap<>();
+        private final NavigableMap<Integer, StoredRun> present = new TreeMap<>();
         private final NavigableMap<Integer, Integer> lastOfLoadedSpans = new TreeMap<>();
         private final Set<Integer> changed = new TreeSet<>();
+
+        /** Ends of rows that are no longer mixed, and may equal a neighbour that was not read. */
+        private final List<Run.Span> unmergedEnds = new ArrayList<>();
 
         boolean has(Run.Span span) {
             Map.Entry<Integer, Integer> loaded = lastOfLoadedSpans.floorEntry(span.first());
             return loaded != null && loaded.getValue() >= span.last();
         }
 
-        List<Run> overlapping(Run.Span span) {
-            Map.Entry<Integer, Run> before = present.floorEntry(span.first());
-            int from = before != null && before.getValue().last() >= span.first() ? before.getKey() : span.first();
+        List<StoredRun> overlapping(Run.Span span) {
+            Map.Entry<Integer, StoredRun> before = present.floorEntry(span.first());
+            int from =
+                    before != null && before.getValue().whole().last() >= span.first() ? before.getKey() : span.first();
             return List.copyOf(present.subMap(from, true, span.last(), true).values());
+        }
+
+        void replace(List<StoredRun> before, List<StoredRun> after) {
+            for (StoredRun row : before) {
+                present.remove(row.whole().first());
+                changed.add(row.whole().first());
+            }
+            for (StoredRun row : after) {
+                present.put(row.whole().first(), row);
+                changed.add(row.whole().first());
+            }
+            if (!before.isEmpty() && !after.isEmpty()) {
+                noteEnd(
+                        before.getFirst(),
+                        after.getFirst(),
+                        after.getFirst().whole().first());
+                noteEnd(
+                        before.getLast(),
+                        after.getLast(),
+                        after.getLast().whole().last());
+            }
+        }
+
+        private void noteEnd(StoredRun before, StoredRun after, int index) {
+            if (before.isMixed() && !after.isMixed()) {
+                unmergedEnds.add(new Run.Span(index, index));
+            }
         }
     }
 
@@ -71,10 +102,10 @@ public final class RunBuffer {
                         .map(RunBuffer::withNeighbours)
                         .filter(span -> !batch(ref).has(span))
                         .toList())));
-        for (RunTable.Row row : table.read(session, missing)) {
+        for (StoredRun row : table.read(session, missing)) {
             Batch batch = batch(row.ref());
-            if (batch.stored.putIfAbsent(row.run().first(), row.run()) == null) {
-                batch.present.put(row.run().first(), row.run());
+            if (batch.stored.putIfAbsent(row.whole().first(), row) == null) {
+                batch.present.put(row.whole().first(), row);
             }
         }
         missing.forEach((ref, hulls) ->
@@ -102,20 +133,13 @@ public final class RunBuffer {
 
     /** The runs cut to the span, with {@link ItemState#UNTOLD} runs in the gaps. */
     public List<Run> within(String ref, Run.Span span) {
-        return Run.within(loaded(ref, span).overlapping(span), span.first(), span.last());
+        return Run.within(StoredRun.unpack(loaded(ref, span).overlapping(span)), span.first(), span.last());
     }
 
     public void change(String ref, Run.Span span, UnaryOperator<ItemState> change) {
         Batch batch = loaded(ref, span);
-        List<Run> before = batch.overlapping(withNeighbours(span));
-        for (Run run : before) {
-            batch.present.remove(run.first());
-            batch.changed.add(run.first());
-        }
-        for (Run run : Run.change(before, List.of(span), change)) {
-            batch.present.put(run.first(), run);
-            batch.changed.add(run.first());
-        }
+        List<StoredRun> before = batch.overlapping(withNeighbours(span));
+        batch.replace(before, StoredRun.pack(ref, Run.change(StoredRun.unpack(before), List.of(span), change)));
     }
 
     private Batch loaded(String ref, Run.Span span) {
@@ -132,21 +156,33 @@ public final class RunBuffer {
 
     /** Writes the rows that differ from the stored ones. */
     public void flush() {
-        List<RunTable.Row> gone = new ArrayList<>();
-        List<RunTable.Row> different = new ArrayList<>();
-        batches.forEach((ref, batch) -> {
+        mergeEnds();
+        List<StoredRun> gone = new ArrayList<>();
+        List<StoredRun> different = new ArrayList<>();
+        for (Batch batch : batches.values()) {
             for (int first : batch.changed) {
-                Run run = batch.present.get(first);
-                if (run == null) {
-                    Optional.ofNullable(batch.stored.remove(first))
-                            .ifPresent(old -> gone.add(new RunTable.Row(ref, old)));
-                } else if (!run.equals(batch.stored.put(first, run))) {
-                    different.add(new RunTable.Row(ref, run));
+                StoredRun row = batch.present.get(first);
+                if (row == null) {
+                    Optional.ofNullable(batch.stored.remove(first)).ifPresent(gone::add);
+                } else if (!row.equals(batch.stored.put(first, row))) {
+                    different.add(row);
                 }
             }
             batch.changed.clear();
-        });
+        }
         table.delete(session, gone);
         table.store(session, different);
+    }
+
+    private void mergeEnds() {
+        Map<String, List<Run.Span>> ends = new TreeMap<>();
+        batches.forEach((ref, batch) -> {
+            if (!batch.unmergedEnds.isEmpty()) {
+                ends.put(ref, List.copyOf(batch.unmergedEnds));
+                batch.unmergedEnds.clear();
+            }
+        });
+        preload(ends);
+        ends.forEach((ref, spans) -> spans.forEach(span -> change(ref, span, UnaryOperator.identity())));
     }
 }

@@ -22,42 +22,57 @@ import org.hibernate.Session;
 /** A table of runs, with the parts of an item's state that it stores. */
 public enum RunTable {
     /** In an organisation's database. */
-    READ_MODEL("rm_run", List.of("status", "custodian", "addressee", "place", "region", "unit", "lot")) {
+    READ_MODEL(
+            "rm_run",
+            List.of("status", "custodian", "addressee", "place", "region", "unit", "lot", "sold_region"),
+            List.of("last_index", "sold_bits")) {
         @Override
-        List<String> values(ItemState state) {
-            return List.of(
-                    state.status(),
-                    state.custodian(),
-                    state.addressee(),
-                    state.place(),
-                    state.region(),
-                    state.unit(),
-                    state.lot());
+        void add(SimilarRows rows, StoredRun row) {
+            ItemState state = row.whole().state();
+            rows.add(
+                    List.of(
+                            row.ref(),
+                            state.status(),
+                            state.custodian(),
+                            state.addressee(),
+                            state.place(),
+                            state.region(),
+                            state.unit(),
+                            state.lot(),
+                            row.soldRegion()),
+                    List.of(row.whole().first(), row.whole().last(), row.soldBits()));
         }
 
         @Override
-        ItemState state(ResultSet row) throws SQLException {
-            return new ItemState(
-                    row.getString(3),
-                    new ItemState.Custody(row.getString(4), row.getString(5), row.getString(6)),
-                    row.getString(7),
-                    row.getString(8),
-                    row.getString(9));
+        StoredRun row(ResultSet row) throws SQLException {
+            ItemState state = new ItemState(
+                    row.getString("status"),
+                    new ItemState.Custody(
+                            row.getString("custodian"), row.getString("addressee"), row.getString("place")),
+                    row.getString("region"),
+                    row.getString("unit"),
+                    row.getString("lot"));
+            return new StoredRun(
+                    row.getString("ref"), run(row, state), row.getLong("sold_bits"), row.getString("sold_region"));
         }
     },
-    /** In the control database: who must hear of the next entry about an item, and in which unit it is. */
-    ROUTING("routed_run", List.of("custodian", "addressee", "unit")) {
+    /** In the control database: who must hear of the next entry about an item, and in which unit it is. It has no status, so no row is mixed. */
+    ROUTING("routed_run", List.of("custodian", "addressee", "unit"), List.of("last_index")) {
         @Override
-        List<String> values(ItemState state) {
-            return List.of(state.custodian(), state.addressee(), state.unit());
+        void add(SimilarRows rows, StoredRun row) {
+            ItemState state = row.whole().state();
+            rows.add(
+                    List.of(row.ref(), state.custodian(), state.addressee(), state.unit()),
+                    List.of(row.whole().first(), row.whole().last()));
         }
 
         @Override
-        ItemState state(ResultSet row) throws SQLException {
-            return ItemState.UNTOLD
-                    .withCustodian(row.getString(3))
-                    .withAddressee(row.getString(4))
-                    .withUnit(row.getString(5));
+        StoredRun row(ResultSet row) throws SQLException {
+            ItemState state = ItemState.UNTOLD
+                    .withCustodian(row.getString("custodian"))
+                    .withAddressee(row.getString("addressee"))
+                    .withUnit(row.getString("unit"));
+            return new StoredRun(row.getString("ref"), run(row, state));
         }
     };
 
@@ -71,33 +86,41 @@ public enum RunTable {
     private final RunStarts hints = new RunStarts();
 
     private final String table;
-    private final String stateColumns;
+    private final String columns;
     private final String replacing;
 
-    RunTable(String table, List<String> state) {
+    /** The lists have the columns beside the key. */
+    RunTable(String table, List<String> texts, List<String> numbers) {
         this.table = table;
-        this.stateColumns = String.join(", ", state);
-        this.replacing = Stream.concat(Stream.of("last_index"), state.stream())
+        this.columns = "ref, " + String.join(", ", texts) + ", first_index, " + String.join(", ", numbers);
+        this.replacing = Stream.concat(texts.stream(), numbers.stream())
                 .map(column -> column + " = VALUES(" + column + ")")
                 .collect(Collectors.joining(", ", " ON DUPLICATE KEY UPDATE ", ""));
     }
 
-    abstract List<String> values(ItemState state);
+    /** Adds the row's values in the order of {@link #columns}. */
+    abstract void add(SimilarRows rows, StoredRun row);
 
-    abstract ItemState state(ResultSet row) throws SQLException;
+    abstract StoredRun row(ResultSet row) throws SQLException;
 
-    record Row(String ref, Run run) {}
+    Sql columns() {
+        return Sql.of(columns);
+    }
+
+    private static Run run(ResultSet row, ItemState state) throws SQLException {
+        return new Run(row.getInt("first_index"), row.getInt("last_index"), state);
+    }
 
     private record BatchSpan(String ref, Run.Span span) {}
 
     /**
-     * The runs that overlap some spans, and perhaps others near them; in any order, and some twice. Runs never overlap, so the only earlier run that
+     * The rows that overlap some spans, and perhaps others near them; in any order, and some twice. Rows never overlap, so the only earlier row that
      * can reach a span is the last one that begins before it. Batches with few spans, as in a shop's sales, share their queries.
      *
      * @param spansByRef each ascending and disjoint
      */
-    List<Row> read(Session session, Map<String, List<Run.Span>> spansByRef) {
-        List<Row> rows = new ArrayList<>();
+    List<StoredRun> read(Session session, Map<String, List<Run.Span>> spansByRef) {
+        List<StoredRun> rows = new ArrayList<>();
         List<BatchSpan> few = new ArrayList<>();
         spansByRef.forEach((ref, spans) -> {
             List<BatchSpan> ofBatch =
@@ -112,44 +135,43 @@ public enum RunTable {
         return rows;
     }
 
-    /** The same for one batch, ascending and each once. */
+    /** The runs of those rows for one batch, ascending and each once. A run may go on beyond the rows that were read. */
     List<Run> read(Session session, String ref, List<Run.Span> spans) {
-        return read(session, Map.of(ref, spans)).stream()
-                .map(Row::run)
+        return StoredRun.unpack(read(session, Map.of(ref, spans)).stream()
                 .distinct()
-                .sorted(Comparator.comparingInt(Run::first))
-                .toList();
+                .sorted(Comparator.comparingInt(row -> row.whole().first()))
+                .toList());
     }
 
-    private Collection<Row> readByHints(Session session, String ref, List<BatchSpan> spans) {
+    private Collection<StoredRun> readByHints(Session session, String ref, List<BatchSpan> spans) {
         Map<BatchSpan, Integer> hinted = new LinkedHashMap<>();
         spans.forEach(one -> hints.upTo(ref, one.span().first()).ifPresent(start -> hinted.put(one, start)));
-        NavigableMap<Integer, Row> rows = new TreeMap<>();
+        NavigableMap<Integer, StoredRun> rows = new TreeMap<>();
         select(
                         session,
                         List.copyOf(hinted.keySet()),
                         some -> some.stream().map(hinted::get).toList(),
                         Integer.MAX_VALUE)
-                .forEach(row -> rows.put(row.run().first(), row));
+                .forEach(row -> rows.put(row.whole().first(), row));
         List<BatchSpan> missed = spans.stream()
                 .filter(one -> {
                     int end = one.span().first() + 1;
                     return rows.subMap(hinted.getOrDefault(one, end), end).isEmpty();
                 })
                 .toList();
-        search(session, ref, missed).forEach(row -> rows.put(row.run().first(), row));
+        search(session, ref, missed).forEach(row -> rows.put(row.whole().first(), row));
         rows.keySet().forEach(start -> hints.note(ref, start, true));
         return rows.values();
     }
 
-    private List<Row> search(Session session, String ref, List<BatchSpan> spans) {
+    private List<StoredRun> search(Session session, String ref, List<BatchSpan> spans) {
         Function<List<BatchSpan>, List<?>> starts = some -> starts(session, some);
         if (spans.size() >= SCATTERED_SPANS_MIN) {
             // one range is cheaper than a look-up for each span, if it has few runs
             int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
             Run.Span hull = new Run.Span(
                     spans.getFirst().span().first(), spans.getLast().span().last());
-            List<Row> all = select(session, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
+            List<StoredRun> all = select(session, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
             if (all.size() < rowsMax) {
                 return all;
             }
@@ -157,19 +179,16 @@ public enum RunTable {
         return select(session, spans, starts, Integer.MAX_VALUE);
     }
 
-    private List<Row> select(
+    private List<StoredRun> select(
             Session session, List<BatchSpan> spans, Function<List<BatchSpan>, List<?>> startsOf, int rowsPerQueryMax) {
-        List<Row> rows = new ArrayList<>();
+        List<StoredRun> rows = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
             List<BatchSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
             rows.addAll(Sql.of(
-                            "SELECT first_index, last_index, " + stateColumns + ", ref FROM " + table
-                                    + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
+                            "SELECT " + columns + " FROM " + table + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
                             ranges(some, startsOf.apply(some)),
                             rowsPerQueryMax)
-                    .list(
-                            session,
-                            row -> new Row(row.getString("ref"), new Run(row.getInt(1), row.getInt(2), state(row)))));
+                    .list(session, this::row));
         }
         return rows;
     }
@@ -237,26 +256,21 @@ public enum RunTable {
                 bit);
     }
 
-    /** Stores runs, each in place of the one that begins with the same item. */
-    void store(Session session, List<Row> rows) {
+    /** Stores rows, each in place of the one that begins with the same item. */
+    void store(Session session, List<StoredRun> rows) {
         SimilarRows similar = new SimilarRows();
-        for (Row row : rows) {
-            List<String> common = new ArrayList<>(values(row.run().state()));
-            common.add(row.ref());
-            similar.add(common, List.of(row.run().first(), row.run().last()));
-        }
-        similar.insert(
-                session, "INSERT INTO " + table + " (" + stateColumns + ", ref, first_index, last_index)", replacing);
+        rows.forEach(row -> add(similar, row));
+        similar.insert(session, "INSERT INTO " + table + " (" + columns + ")", replacing);
     }
 
-    void delete(Session session, List<Row> rows) {
-        rows.forEach(row -> hints.note(row.ref(), row.run().first(), false));
+    void delete(Session session, List<StoredRun> rows) {
+        rows.forEach(row -> hints.note(row.ref(), row.whole().first(), false));
         for (int from = 0; from < rows.size(); from += SPANS_PER_QUERY_MAX) {
             Map<String, List<Integer>> startsByRef = new LinkedHashMap<>();
             rows.subList(from, Math.min(rows.size(), from + SPANS_PER_QUERY_MAX))
                     .forEach(row -> startsByRef
                             .computeIfAbsent(row.ref(), first -> new ArrayList<>())
-                            .add(row.run().first()));
+                            .add(row.whole().first()));
             Sql.delete(
                     session,
                     table,

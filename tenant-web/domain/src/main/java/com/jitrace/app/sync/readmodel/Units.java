@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -50,20 +51,26 @@ public record Units(Session session) {
 
     /** The units directly inside these. */
     public List<PackedUnit> insideAny(List<String> ids) {
-        return byUnits("from PackedUnit u where u.inside in (:units)", PackedUnit.class, ids);
+        return inPortions(
+                ids,
+                some -> session.createQuery("from PackedUnit u where u.inside in (:units)", PackedUnit.class)
+                        .setParameterList("units", some)
+                        .list());
     }
 
     /** The runs of items directly inside these. */
     public List<ItemRun> directlyInAny(List<String> ids) {
-        return byUnits("from ItemRun r where r.unit in (:units)", ItemRun.class, ids);
+        return inPortions(ids, this::directlyIn);
     }
 
-    private <T> List<T> byUnits(String query, Class<T> type, List<String> ids) {
+    private List<ItemRun> directlyIn(List<String> ids) {
+        return new RunRows(session).unmarkedWhere(Sql.of("r.unit IN (?)", ids));
+    }
+
+    private static <T> List<T> inPortions(List<String> ids, Function<List<String>, List<T>> query) {
         List<T> all = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += IDS_PER_QUERY_MAX) {
-            all.addAll(session.createQuery(query, type)
-                    .setParameterList("units", ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY_MAX)))
-                    .list());
+            all.addAll(query.apply(ids.subList(from, Math.min(ids.size(), from + IDS_PER_QUERY_MAX))));
         }
         return all;
     }
@@ -77,15 +84,7 @@ public record Units(Session session) {
 
     /** The runs of items inside it, at any depth. */
     public List<ItemRun> contents(String id) {
-        List<String> units = within(id);
-        // Hibernate translates a query with a list anew at each call
-        boolean alone = units.size() == 1;
-        return session.createQuery(
-                        "from ItemRun r where r.unit " + (alone ? "= :units" : "in (:units)")
-                                + " order by r.id.ref, r.id.firstIndex",
-                        ItemRun.class)
-                .setParameter("units", alone ? id : units)
-                .list();
+        return directlyIn(within(id));
     }
 
     /** The same for units that do not contain each other, in few queries; empty ones are left out. */

@@ -121,7 +121,7 @@ class StepListsTest {
 
     private static List<String> states(TestChannel wine) {
         return read(wine, Sql.of("""
-                SELECT CONCAT_WS(' ', r.first_index, r.last_index, r.status, r.addressee, SUBSTRING(l.sscc, 16, 2), u.inside <> '')
+                SELECT CONCAT_WS(' ', r.first_index, r.last_index, r.status, r.sold_bits, r.addressee, SUBSTRING(l.sscc, 16, 2), u.inside <> '')
                 FROM rm_run r LEFT JOIN rm_unit u ON u.id = r.unit LEFT JOIN unit_label l ON l.unit_id = r.unit
                 WHERE r.ref = ? ORDER BY r.first_index""", wine.ref()));
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jitrace.app.organisation.key.CheckingKeys;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.ReadModelDigest;
+import com.jitrace.app.sync.projection.ReadModelDigest;
 import com.jitrace.app.testing.SecondServer;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;

@@ -11,7 +11,6 @@ import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;

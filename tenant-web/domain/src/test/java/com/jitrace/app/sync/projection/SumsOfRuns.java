@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.RunRows;
 import com.jitrace.app.testing.TestApplication;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.hibernate.Session;
 
 /** Compares the sums that the projection kept with those that their migration makes from runs and events, so each checks the other. */
 final class SumsOfRuns {
@@ -32,11 +35,23 @@ final class SumsOfRuns {
         Databases databases = TestApplication.running().the(Databases.class);
         List<String> kept = databases.of(organisation, Sql.of(SUMS)::texts);
         List<String> made = databases.of(organisation, session -> {
+            giveEachRunARow(session);
             Arrays.stream(migration.strip().split(";"))
                     .map(step -> step.replaceFirst("(?s)CREATE TABLE (\\w+).*", "DELETE FROM $1"))
                     .forEach(step -> Sql.of(step).execute(session));
             return Sql.of(SUMS).texts(session);
         });
         assertThat(kept).containsExactlyInAnyOrderElementsOf(made);
+    }
+
+    /** The migration is older than the rows that mix stock and sold items. */
+    private static void giveEachRunARow(Session session) {
+        List<ItemRun> runs = new RunRows(session).where(Sql.of("TRUE"));
+        Sql.of("DELETE FROM rm_run").execute(session);
+        runs.stream()
+                .map(ItemRun::columns)
+                .forEach(row -> Sql.of(
+                                "INSERT INTO rm_run (" + String.join(", ", row.keySet()) + ") VALUES (?)", row.values())
+                        .execute(session));
     }
 }

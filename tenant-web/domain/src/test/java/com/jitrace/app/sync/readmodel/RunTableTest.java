@@ -94,8 +94,7 @@ class RunTableTest {
     private List<Run> stored(List<Run> runs) {
         return application.the(Databases.class).of(brand.id(), session -> {
             RunTable.READ_MODEL.store(
-                    session,
-                    runs.stream().map(run -> new RunTable.Row(REF, run)).toList());
+                    session, runs.stream().map(run -> new StoredRun(REF, run)).toList());
             return RunTable.READ_MODEL.read(session, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
         });
     }

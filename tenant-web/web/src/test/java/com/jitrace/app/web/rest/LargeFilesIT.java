@@ -115,7 +115,7 @@ class LargeFilesIT {
                                 + "/commits",
                         Body.EMPTY));
         assertThat(number(
-                        "SELECT SUM(last_index - first_index + 1) FROM rm_run WHERE ref = ? AND status = 'sold'",
+                        "SELECT SUM(IF(status = 'sold', last_index - first_index + 1, BIT_COUNT(sold_bits))) FROM rm_run WHERE ref = ?",
                         wine.ref()))
                 .isEqualTo(rows);
         return millis;

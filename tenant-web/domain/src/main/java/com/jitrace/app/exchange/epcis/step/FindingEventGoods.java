@@ -13,7 +13,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -112,11 +111,11 @@ class FindingEventGoods {
 
     private static StoredUnit stored(Session session, String id) {
         return new StoredUnit(
-                Sql.of("SELECT ref, first_index, last_index FROM rm_run WHERE unit = ?", id)
-                        .list(
-                                session,
-                                row -> new Pieces.Stretch(
-                                        row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))),
+                new Units(session)
+                        .directlyInAny(List.of(id)).stream()
+                                .map(row ->
+                                        new Pieces.Stretch(row.ref(), row.run().span()))
+                                .toList(),
                 Sql.of(
                                 "SELECT COALESCE(l.sscc, u.id) FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE u.inside = ?",
                                 id)

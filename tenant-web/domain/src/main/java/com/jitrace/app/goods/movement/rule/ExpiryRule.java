@@ -88,12 +88,10 @@ class ExpiryRule implements MovementRule {
                         share.items().stream().map(BatchItems::batch).toList())
                 .texts(session);
         return days.stream()
-                .flatMap(expiry -> RunsOfShares.where(
+                .flatMap(expiry -> RunsOfShares.releasedWhere(
                                 session,
                                 List.of(share),
-                                Sql.of(
-                                        "r.status = 'released' AND r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)",
-                                        expiry))
+                                Sql.of("r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)", expiry))
                         .stream()
                         .map(goods -> BlockedGoods.of(BlockReason.EXPIRED, goods, expiry)))
                 .toList();

@@ -1,6 +1,10 @@
-package com.jitrace.app.sync.readmodel;
+package com.jitrace.app.sync.recalled;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.Units;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +14,11 @@ import org.hibernate.Session;
 
 /** Finds the items that the recalls in force cover; in a session on their brand's database. */
 public record RecalledItems(ReadModel model, Session session) {
-    private record Stretch(String ref, int first, int last) {}
+    private record Stretch(String ref, int first, int last) {
+        void addTo(Map<String, BitSet> indexesByRef) {
+            indexesByRef.computeIfAbsent(ref, missing -> new BitSet()).set(first, last + 1);
+        }
+    }
 
     /** The indexes by batch; batches without a recalled item are left out. */
     public Map<String, BitSet> of(List<String> refs) {
@@ -22,14 +30,18 @@ public record RecalledItems(ReadModel model, Session session) {
         Sql.of(
                         "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) FROM rm_batch b JOIN rm_recall c"
                                 + " ON c.lifted_at = 0 AND c.target IN (b.ref, b.product_id) WHERE b.ref IN (?)"
-                                + " UNION ALL SELECT ref, first_index, last_index FROM rm_run WHERE ref IN (?) AND (lot IN (?) OR unit IN (?))",
+                                + " UNION ALL SELECT ref, first_index, last_index FROM rm_run WHERE ref IN (?) AND lot IN (?)",
                         refs,
                         refs,
-                        targets.getOrDefault("lot", List.of()),
-                        units(targets))
+                        targets.getOrDefault("lot", List.of()))
                 .list(session, row -> new Stretch(row.getString(1), row.getInt(2), row.getInt(3)))
-                .forEach(range ->
-                        all.computeIfAbsent(range.ref(), ref -> new BitSet()).set(range.first(), range.last() + 1));
+                .forEach(range -> range.addTo(all));
+        if (targets.containsKey("unit")) {
+            new RunRows(session)
+                    .unmarkedWhere(Sql.of("r.ref IN (?) AND r.unit IN (?)", refs, units(targets)))
+                    .forEach(row ->
+                            new Stretch(row.ref(), row.run().first(), row.run().last()).addTo(all));
+        }
         return all;
     }
 

@@ -1,5 +1,6 @@
-package com.jitrace.app.sync.readmodel;
+package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.sync.readmodel.RunRows;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -10,8 +11,12 @@ import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
 import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
 
-/** SHA-256 over every row of a read model, without the sums and the cursor, in the order of the keys: the same chain gives the same digest. */
+/**
+ * SHA-256 over every row of a read model, without the sums and the cursor, in the order of the keys: the same chain gives the same digest. Runs
+ * count as such, however they share rows.
+ */
 public final class ReadModelDigest {
     private static final List<String> TABLES = List.of(
             "rm_party",
@@ -33,14 +38,18 @@ public final class ReadModelDigest {
 
     /** The digest of the read model in this session's database, 64 hex digits. */
     public static String of(Session session) {
-        return session.doReturningWork(ReadModelDigest::digest);
+        return session.doReturningWork(connection -> digest(connection, new RunRows(session)));
     }
 
-    private static String digest(Connection connection) throws SQLException {
+    private static String digest(Connection connection, RunRows runs) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (String table : TABLES) {
                 digest.update((table + "\n").getBytes(StandardCharsets.US_ASCII));
+                if (table.equals("rm_run")) {
+                    runs.forEach(run -> run.columns().values().forEach(value -> update(digest, value)));
+                    continue;
+                }
                 try (ResultSet rows = statement.executeQuery("SELECT * FROM " + table + " ORDER BY 1, 2, 3")) {
                     int columns = rows.getMetaData().getColumnCount();
                     while (rows.next()) {
@@ -48,7 +57,7 @@ public final class ReadModelDigest {
                             // rows that were projected before this column existed lack its value
                             if (!table.equals("rm_event")
                                     || !rows.getMetaData().getColumnLabel(i).equals("doc")) {
-                                digest.update((rows.getString(i) + "\u0000").getBytes(StandardCharsets.UTF_8));
+                                update(digest, rows.getString(i));
                             }
                         }
                     }
@@ -64,5 +73,9 @@ public final class ReadModelDigest {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static void update(MessageDigest digest, @Nullable Object value) {
+        digest.update((value + "\u0000").getBytes(StandardCharsets.UTF_8));
     }
 }

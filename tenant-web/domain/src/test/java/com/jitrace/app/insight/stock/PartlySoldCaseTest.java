@@ -1,0 +1,93 @@
+package com.jitrace.app.insight.stock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.PackGoods;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** A shop has sold three of a case's twelve items, which stay in the case's row of the read model. */
+class PartlySoldCaseTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestChannel WINE = TestChannel.of("Partly sold wine");
+
+    private final ListingGoods goods = APPLICATION.the(ListingGoods.class);
+
+    @BeforeAll
+    static void sellFromACase() {
+        TestChannel.certified(WINE.asBrand(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new PackGoods(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
+        Selection box = new Selection.OfUnit(APPLICATION
+                .the(Databases.class)
+                .read(
+                        WINE.brand().id(),
+                        session -> APPLICATION.the(ReadModel.class).state(session, WINE.ref(), 0))
+                .unit());
+        WINE.ship(box);
+        WINE.receive(box);
+        List.of(7, 0, 3).forEach(item -> WINE.sell(WINE.items(item, item)));
+    }
+
+    @Test
+    void sellerAndBrandHaveOneRowForIt() {
+        Sql rows = Sql.of("SELECT COUNT(*) FROM rm_run WHERE ref = ? AND first_index < 12", WINE.ref());
+
+        assertThat(List.of(WINE.shop(), WINE.brand()))
+                .extracting(whose -> APPLICATION.the(Databases.class).read(whose.id(), rows::number))
+                .containsOnly(1L);
+    }
+
+    @Test
+    void theShopMovesOnlyWhatIsLeft() {
+        Optional<Selection> chosen = WINE.asShop(
+                () -> goods.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
+
+        assertThat(chosen)
+                .contains(new Selection.OfRanges(List.of(WINE.items(1, 2), WINE.items(4, 6), WINE.items(8, 11))));
+    }
+
+    @Test
+    void theCaseAndTheLotCountOnlyWhatIsLeft() {
+        assertThat(WINE.asShop(() -> APPLICATION
+                        .the(ListingUnits.class)
+                        .page(ListQuery.FIRST_PAGE)
+                        .rows()))
+                .extracting(ListingUnits.UnitRow::items)
+                .contains(Map.of(WINE.ref(), 9L));
+        assertThat(WINE.asBrand(() -> APPLICATION.the(DatingLots.class).list("Partly sold wine", 0, 5)))
+                .extracting(DatingLots.LotRow::items, DatingLots.LotRow::unsold)
+                .containsExactly(tuple(60L, 57L));
+    }
+
+    @Test
+    void theSoldItemsShowTheirLot() {
+        GoodsGroup sold = WINE.asShop(() -> row(GoodsFilter.Stage.SOLD).group());
+
+        assertThat(WINE.asShop(() -> APPLICATION
+                        .the(KnownLots.class)
+                        .among(List.of(sold), APPLICATION.the(KnownNames.class).products(List.of(WINE.ref())))))
+                .containsEntry(sold, Set.of(TestChannel.LOT));
+    }
+
+    private GoodsRow row(GoodsFilter.Stage stage) {
+        return goods.list(new GoodsFilter("", WINE.product(), "", "", stage), ListQuery.FIRST_PAGE)
+                .rows()
+                .getFirst();
+    }
+}
