@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.rules.ReferenceWork;
 import jakarta.json.JsonObject;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,10 +30,16 @@ class GoodsUnderLoadIT {
     private static DemoSite site;
     private static Trade trade;
 
+    /** The p99 at the gate in each round, in milliseconds. */
+    private static final List<Double> ROUNDS = new ArrayList<>();
+
     @BeforeAll
-    static void startWithTheFullCompiler() throws IOException {
+    static void startAndScan() throws Exception {
         site = DemoSite.open("goods-under-load", Map.of("JITRACE_JVM_OPTIONS", Running.MEASURED));
         trade = new Trade(site, DemoSite.DISTRIBUTOR);
+        for (int round = 0; round <= LATER_ROUNDS; round++) {
+            ROUNDS.add(scanAtANewGate());
+        }
     }
 
     @AfterAll
@@ -42,13 +48,15 @@ class GoodsUnderLoadIT {
     }
 
     @Test
-    void twentyScansASecondAreDecidedInTime() throws Exception {
-        double first = scanAtANewGate();
-        // these only show how much of that time is the JVM's warm-up
-        for (int round = 0; round < LATER_ROUNDS; round++) {
-            scanAtANewGate();
-        }
-        ReferenceWork.atMost("p99 at the gate", first, 1.2);
+    void twentyScansASecondAreAsFastAsTheManualSays() {
+        Assertions.assertAll(
+                () -> ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 3.5),
+                () -> ReferenceWork.atMost("p99 at the gate in the last round", ROUNDS.getLast(), 0.7));
+    }
+
+    @Test
+    void twentyScansASecondReachTheirGoalAfterTheStart() {
+        ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 1.2);
     }
 
     /** Returns the 99th percentile in milliseconds. */

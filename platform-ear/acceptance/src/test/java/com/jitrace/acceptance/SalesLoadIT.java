@@ -8,11 +8,15 @@ import com.jitrace.rules.ReferenceWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
 
 /**
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.function.Executable;
  * ({@code -Djitrace.load.stored}).
  */
 @Tag("benchmark")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SalesLoadIT {
 
     private static final Duration ROUND = Duration.ofSeconds(Integer.getInteger("jitrace.load.closed", 15));
@@ -37,27 +42,37 @@ class SalesLoadIT {
     /** Final sales a second. */
     private record Rates(double single, double large) {}
 
+    private List<Rates> ours = List.of();
+    private Optional<Rates> release = Optional.empty();
     private int sold;
 
+    @BeforeAll
+    void measure() throws IOException, InterruptedException {
+        ours = measure(Running.root(), MeasuredData.STORED_SALES);
+        if (MeasuredProduct.RELEASE.isPresent()) {
+            // without stored sales, which is in its favour
+            release = Optional.of(measure(MeasuredProduct.RELEASE.get(), 0).getFirst());
+        }
+    }
+
     @Test
-    void salesAsFastAsSixteenTillsAreAnswered() throws IOException, InterruptedException {
-        List<Rates> ours = measure(Running.root(), MeasuredData.STORED_SALES);
+    void salesAreAsFastAsTheManualSays() {
         Rates few = ours.getFirst();
         Rates many = ours.getLast();
-        List<Executable> limits = new ArrayList<>(List.of(
+        Assertions.assertAll(
                 () -> ReferenceWork.atMost("1,000 single sales", 1e6 / few.single(), 70),
                 () -> Ratio.atLeast("sales in requests of 100 to single ones, a second", few.large(), few.single(), 3),
                 () -> Ratio.atLeast("requests of 100 with many and few stored", many.large(), few.large(), 0.55),
-                () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8)));
-        if (MeasuredProduct.RELEASE.isPresent()) {
-            // without stored sales, which is in its favour
-            Rates release = measure(MeasuredProduct.RELEASE.get(), 0).getFirst();
-            for (Rates rates : ours) {
-                limits.add(() -> Ratio.atLeast("single sales to the release's", rates.single(), release.single(), 2));
-                limits.add(() -> Ratio.atLeast("requests of 100 to the release's", rates.large(), release.large(), 3));
-            }
-        }
-        Assertions.assertAll(limits);
+                () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8));
+    }
+
+    @Test
+    void salesReachTheirGoal() {
+        Rates before = release.orElseGet(() -> Assumptions.abort("no release is named (-Djitrace.load.release)"));
+        Assertions.assertAll(ours.stream()
+                .flatMap(rates -> Stream.<Executable>of(
+                        () -> Ratio.atLeast("single sales to the release's", rates.single(), before.single(), 2),
+                        () -> Ratio.atLeast("requests of 100 to the release's", rates.large(), before.large(), 3))));
     }
 
     /** The rates with few sales stored, and then with so many. */

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,18 +63,40 @@ class VerdictLoadIT {
             }
             """;
 
-    @Test
-    void verdictsAtAnEvenRateAndAsManyAsThisMachineGives() throws Exception {
-        Map<String, String> ours = measure(Running.root());
+    private static Map<String, String> ours;
+
+    @BeforeAll
+    static void measure() throws IOException, InterruptedException {
+        ours = measure(Running.root());
         if (MeasuredProduct.RELEASE.isPresent()) {
             measure(MeasuredProduct.RELEASE.get());
         }
-        double empty = number(ours, "most.empty");
+    }
+
+    @Test
+    void verdictsAndPagesAreAsFastAsTheManualSays() {
         Assertions.assertAll(
-                () -> Ratio.atLeast("verdicts to empty answers, a second", number(ours, "most.verdict"), empty, 0.5),
-                () -> Ratio.atLeast("pages to empty answers, a second", number(ours, "most.page"), empty, 0.5),
-                () -> ReferenceWork.atMost("p99 of verdicts at half their rate", number(ours, "even.verdict.p99"), 0.5),
-                () -> ReferenceWork.atMost("p99 of pages at half their rate", number(ours, "even.page.p99"), 0.5));
+                () -> rateAtLeast("verdict", 0.22),
+                () -> rateAtLeast("page", 0.19),
+                () -> p99AtMost("verdict", 0.8),
+                () -> p99AtMost("page", 2));
+    }
+
+    @Test
+    void verdictsAndPagesReachTheirGoal() {
+        Assertions.assertAll(
+                () -> rateAtLeast("verdict", 0.5),
+                () -> rateAtLeast("page", 0.5),
+                () -> p99AtMost("verdict", 0.5),
+                () -> p99AtMost("page", 0.5));
+    }
+
+    private static void rateAtLeast(String kind, double shareMin) {
+        Ratio.atLeast(kind + "s to empty answers, a second", number("most." + kind), number("most.empty"), shareMin);
+    }
+
+    private static void p99AtMost(String kind, double timesMax) {
+        ReferenceWork.atMost("p99 of " + kind + "s at half their rate", number("even." + kind + ".p99"), timesMax);
     }
 
     private static Map<String, String> measure(Path version) throws IOException, InterruptedException {
@@ -135,7 +158,7 @@ class VerdictLoadIT {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, other) -> first));
     }
 
-    private static double number(Map<String, String> measured, String name) {
-        return Double.parseDouble(measured.getOrDefault(name, "0"));
+    private static double number(String name) {
+        return Double.parseDouble(ours.getOrDefault(name, "NaN"));
     }
 }
