@@ -33,6 +33,7 @@ public final class BlockBuilder {
     private final Ledger ledger;
     private final Tip parent;
     private final long time;
+    private final ItemNodeCache below;
     private final Overlay changes;
     private final List<byte[]> leaves = new ArrayList<>();
     private final List<Hash> hashes = new ArrayList<>();
@@ -46,7 +47,8 @@ public final class BlockBuilder {
         this.ledger = ledger;
         this.parent = parent;
         this.time = time;
-        this.changes = new Overlay(state);
+        this.below = new ItemNodeCache(state);
+        this.changes = new Overlay(below);
         ledger.open(changes, new Moment(parent.height() + 1, time));
         if (parent.height() == 0 && parent.log().size() != 0) {
             throw new IllegalArgumentException("a log before the first block");
@@ -97,6 +99,7 @@ public final class BlockBuilder {
                 set,
                 changes.seal().hex(),
                 time);
+        below.end();
         byte[] leaf = header.leaf();
         Hash leafHash = LogTree.leafHash(leaf);
         leaves.add(leaf);
