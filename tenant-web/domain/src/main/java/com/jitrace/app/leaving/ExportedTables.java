@@ -82,6 +82,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                 organisation,
                 session -> Sql.of("SHOW KEYS FROM " + table + " WHERE Key_name = 'PRIMARY'")
                         .list(session, row -> row.getString("Column_name")));
+        // runs share rows, but each gets one line
+        ItemRun.Joiner runs = new ItemRun.Joiner(run -> zip.line(line(run)));
         Optional<Sql> rest = Optional.of(Sql.of("TRUE"));
         while (rest.isPresent()) {
             // the read model follows the packings of strangers too; their runs have no status
@@ -93,11 +95,16 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             rest = databases.of(
                     organisation,
                     session -> page.stream(session, row -> {
-                        lines(table, row).forEach(zip::line);
+                        if (table.equals("rm_run")) {
+                            RunRows.runsOf(row).forEach(runs::add);
+                        } else {
+                            zip.line(json(row));
+                        }
                         return behind(row, key);
                     }));
             zip.alive();
         }
+        runs.finish();
     }
 
     /** Writes its few rows of the control database. */
@@ -126,13 +133,6 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
         Object value = row.getObject(column);
         return Sql.of(
                 column + " > ? OR " + column + " = ? AND (?)", value, value, behind(row, key.subList(1, key.size())));
-    }
-
-    /** Stock and the items that were sold from it share a row, and get a line each. */
-    private static List<JsonObject> lines(String table, ResultSet row) throws SQLException {
-        return table.equals("rm_run")
-                ? RunRows.runsOf(row).stream().map(ExportedTables::line).toList()
-                : List.of(json(row));
     }
 
     private static JsonObject line(ItemRun run) {

@@ -15,6 +15,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.ClosingOrganisations;
@@ -156,6 +157,27 @@ class LeavingIT {
         assertThat(databases.of(brand.id(), Sql.of("SELECT id FROM problem_report")::texts))
                 .as("the later report went to the operators")
                 .hasSize(1);
+    }
+
+    @Test
+    void anExportHasALineForEachRangeInOneState() throws IOException {
+        TestChannel wine = TestChannel.unshared("Sold Singly");
+        TestChannel.certified(wine.asBrand(() -> APPLICATION
+                .the(RecordingMovements.class)
+                .record(new ReleaseGoods(wine.items(60, 99), TestChannel.LOT, Optional.of(TestChannel.LYON)))));
+        wine.ship(wine.items(50, 79));
+        wine.receive(wine.items(50, 79));
+        wine.sell(wine.items(70, 70));
+
+        assertThat(wine.asShop(exporting::ask)).isEqualTo(ExportingEverything.Asking.STARTED);
+
+        assertThat(files(wine.shop(), Role.DISTRIBUTOR)
+                        .getOrDefault("tables/rm_run.jsonl", "")
+                        .lines()
+                        .map(JsonFactory::read))
+                .extracting(run -> run.getInt("first_index") + "-" + run.getInt("last_index") + " "
+                        + run.getString("status") + " " + run.getString("region"))
+                .containsExactly("50-69 released ", "70-70 sold DE-HH", "71-79 released ");
     }
 
     @Test

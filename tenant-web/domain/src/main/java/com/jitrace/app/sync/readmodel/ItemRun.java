@@ -2,7 +2,8 @@ package com.jitrace.app.sync.readmodel;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A run with its batch. */
 public record ItemRun(String ref, Run run) {
@@ -22,10 +23,30 @@ public record ItemRun(String ref, Run run) {
         return columns;
     }
 
-    /** Both as one run, if the other one continues this one in the same state. */
-    Optional<ItemRun> join(ItemRun next) {
-        return ref.equals(next.ref) && run.isContinuedBy(next.run)
-                ? Optional.of(new ItemRun(ref, new Run(run.first(), next.run.last(), run.state())))
-                : Optional.empty();
+    /** Passes on ascending runs, and makes one of those that continue each other. */
+    public static final class Joiner {
+        private final Consumer<ItemRun> consumer;
+        private @Nullable ItemRun open;
+
+        public Joiner(Consumer<ItemRun> consumer) {
+            this.consumer = consumer;
+        }
+
+        public void add(ItemRun next) {
+            if (open != null && open.ref.equals(next.ref) && open.run.isContinuedBy(next.run)) {
+                open = new ItemRun(next.ref, new Run(open.run.first(), next.run.last(), next.run.state()));
+            } else {
+                finish();
+                open = next;
+            }
+        }
+
+        /** Passes on the last run. */
+        public void finish() {
+            if (open != null) {
+                consumer.accept(open);
+                open = null;
+            }
+        }
     }
 }

@@ -156,7 +156,9 @@ public final class RunBuffer {
 
     /** Writes the rows that differ from the stored ones. */
     public void flush() {
-        mergeEnds();
+        while (batches.values().stream().anyMatch(batch -> !batch.unmergedEnds.isEmpty())) {
+            mergeEnds();
+        }
         List<StoredRun> gone = new ArrayList<>();
         List<StoredRun> different = new ArrayList<>();
         for (Batch batch : batches.values()) {

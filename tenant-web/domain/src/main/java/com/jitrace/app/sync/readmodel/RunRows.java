@@ -5,13 +5,10 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hibernate.Session;
@@ -68,7 +65,7 @@ public record RunRows(Session session) {
     }
 
     private void read(Sql condition, long rowsMax, Function<StoredRun, List<Run>> runsOf, Consumer<ItemRun> consumer) {
-        Deque<ItemRun> open = new ArrayDeque<>();
+        ItemRun.Joiner joiner = new ItemRun.Joiner(consumer);
         Sql query = Sql.of(
                 "SELECT ? FROM rm_run r WHERE ? ORDER BY r.ref, r.first_index ?",
                 RunTable.READ_MODEL.columns(),
@@ -76,16 +73,10 @@ public record RunRows(Session session) {
                 rowsMax < Integer.MAX_VALUE ? Sql.of("LIMIT ?", rowsMax) : Sql.of(""));
         query.stream(session, row -> {
             StoredRun stored = RunTable.READ_MODEL.row(row);
-            for (Run run : runsOf.apply(stored)) {
-                ItemRun next = new ItemRun(stored.ref(), run);
-                Optional<ItemRun> before = Optional.ofNullable(open.poll());
-                Optional<ItemRun> joined = before.flatMap(earlier -> earlier.join(next));
-                before.filter(earlier -> joined.isEmpty()).ifPresent(consumer);
-                open.add(joined.orElse(next));
-            }
+            runsOf.apply(stored).forEach(run -> joiner.add(new ItemRun(stored.ref(), run)));
             return true;
         });
-        open.forEach(consumer);
+        joiner.finish();
     }
 
     /** For each batch, the range from the first to the last item of the rows. */
