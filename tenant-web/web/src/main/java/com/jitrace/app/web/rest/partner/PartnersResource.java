@@ -14,6 +14,7 @@ import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Submitted;
 import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.chain.entry.Malformed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -175,14 +176,20 @@ public class PartnersResource {
         if (!known) {
             throw Requests.notFound();
         }
-        return Answers.waiting(authorising.authorise(
-                party,
-                new Authorising.Scope(
-                        request.knownActs(),
-                        Set.copyOf(request.products()),
-                        Set.copyOf(request.regions()),
-                        request.from(),
-                        request.until())));
+        Authorising.Scope scope = new Authorising.Scope(
+                request.knownActs(),
+                Set.copyOf(request.products()),
+                Set.copyOf(request.regions()),
+                request.from(),
+                request.until());
+        try {
+            return Answers.waiting(authorising.authorise(party, scope));
+        } catch (Malformed e) {
+            throw Requests.refuse(
+                    "SCOPE_FORM",
+                    "Name at least one act, product and region, or only * for all products or regions. \"until\" must not be before \"from\". The fault: "
+                            + e.getMessage() + ".");
+        }
     }
 
     @DELETE

@@ -21,6 +21,14 @@ class DelegationsIT {
                 .post("partners/" + supplier.party + "/addressees", Body.of("parties", List.of(second.party)))
                 .expect(204);
         Body scope = TestPartner.scope("ship");
+        assertThat(List.of(
+                        scope.and("products", List.of()),
+                        scope.and("regions", List.of("Hamburg")),
+                        scope.and("acts", List.of())))
+                .extracting(malformed -> BRAND.admin
+                        .post("partners/" + supplier.party + "/authorisations", malformed)
+                        .problem(400))
+                .containsOnly("SCOPE_FORM");
         supplier.authorise(scope.and("acts", List.of("authorise", "ship")));
         JsonObject own = supplier.supplier.list("delegations").getFirst();
         assertThat(own.getString("by")).isEqualTo(BRAND.party);
