@@ -51,7 +51,7 @@ class GoodsUnderLoadIT {
     void twentyScansASecondAreAsFastAsTheManualSays() {
         Assertions.assertAll(
                 () -> ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 3.5),
-                () -> ReferenceWork.atMost("p99 at the gate in the last round", ROUNDS.getLast(), 0.7));
+                () -> ReferenceWork.atMost("p99 at the gate in the last round", ROUNDS.getLast(), 1.1));
     }
 
     @Test

@@ -60,9 +60,9 @@ class SalesLoadIT {
         Rates few = ours.getFirst();
         Rates many = ours.getLast();
         Assertions.assertAll(
-                () -> ReferenceWork.atMost("1,000 single sales", 1e6 / few.single(), 70),
-                () -> Ratio.atLeast("sales in requests of 100 to single ones, a second", few.large(), few.single(), 3),
-                () -> Ratio.atLeast("requests of 100 with many and few stored", many.large(), few.large(), 0.55),
+                () -> ReferenceWork.atMost("1,000 single sales", 1e6 / few.single(), 45),
+                () -> Ratio.atLeast("sales in requests of 100 to single ones, a second", few.large(), few.single(), 5),
+                () -> Ratio.atLeast("requests of 100 with many and few stored", many.large(), few.large(), 0.6),
                 () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8));
     }
 

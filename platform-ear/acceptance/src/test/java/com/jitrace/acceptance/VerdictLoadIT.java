@@ -78,25 +78,21 @@ class VerdictLoadIT {
         Assertions.assertAll(
                 () -> rateAtLeast("verdict", 0.22),
                 () -> rateAtLeast("page", 0.19),
-                () -> p99AtMost("verdict", 0.8),
-                () -> p99AtMost("page", 2));
+                () -> p99AtMost("verdict"),
+                () -> p99AtMost("page"));
     }
 
     @Test
     void verdictsAndPagesReachTheirGoal() {
-        Assertions.assertAll(
-                () -> rateAtLeast("verdict", 0.5),
-                () -> rateAtLeast("page", 0.5),
-                () -> p99AtMost("verdict", 0.5),
-                () -> p99AtMost("page", 0.5));
+        Assertions.assertAll(() -> rateAtLeast("verdict", 0.5), () -> rateAtLeast("page", 0.5));
     }
 
     private static void rateAtLeast(String kind, double shareMin) {
         Ratio.atLeast(kind + "s to empty answers, a second", number("most." + kind), number("most.empty"), shareMin);
     }
 
-    private static void p99AtMost(String kind, double timesMax) {
-        ReferenceWork.atMost("p99 of " + kind + "s at half their rate", number("even." + kind + ".p99"), timesMax);
+    private static void p99AtMost(String kind) {
+        ReferenceWork.atMost("p99 of " + kind + "s at half their rate", number("even." + kind + ".p99"), 0.5);
     }
 
     private static Map<String, String> measure(Path version) throws IOException, InterruptedException {
