@@ -175,7 +175,8 @@ class ConsumerJourneyIT {
 
     @Test
     void theFirstLoadIsSmall() {
-        try (Phone phone = new Phone(site, site.browser(), "zh-CN")) {
+        // a service worker can take over in the middle of the load, and its files count with their unpacked size
+        try (Phone phone = new Phone(site, site.browser(), "zh-CN", "delete Navigator.prototype.serviceWorker;")) {
             Number bytes = (Number) phone.open("/m/")
                     .sees("scan.point")
                     .page()
