@@ -128,8 +128,19 @@ record FirstLabelWalk(PublicSite site, Browser browser) {
         try (Page manual = page.waitForPopup(() -> lea.click("manual"))) {
             manual.waitForLoadState();
             assertThat(manual.locator("h1")).hasText("The monthly report");
-            Desk.shoot(manual, "first-manual");
+            readTheConceptsOnAPhone(manual);
         }
+    }
+
+    /** The picture and the table keep their shape, and scroll by themselves. */
+    private static void readTheConceptsOnAPhone(Page manual) {
+        manual.setViewportSize(360, 640);
+        manual.navigate(manual.url().replaceFirst("/manual/.*", "/manual/docs/concepts.md"));
+        assertThat(manual.locator("h1")).hasText("Concepts");
+        assertThat(manual.evaluate("[...document.querySelectorAll('html, pre, table')]"
+                        + ".filter(one => one.scrollWidth > one.clientWidth).map(one => one.localName)"))
+                .isEqualTo(List.of("pre", "table"));
+        Desk.shoot(manual, "first-manual");
     }
 
     private static void chooseAZoneAndAFeature(Desk lea) {

@@ -23,14 +23,17 @@ record ManualPage(String title, String html) {
         String html = HtmlRenderer.builder()
                 .extensions(EXTENSIONS)
                 .escapeHtml(true)
-                .attributeProviderFactory(context -> (node, tag, attributes) -> adapt(node, attributes, isServed))
+                .attributeProviderFactory(context -> (node, tag, attributes) -> adapt(node, tag, attributes, isServed))
                 .build()
                 .render(document);
         return new ManualPage(words(document.getFirstChild()), html);
     }
 
-    private static void adapt(Node node, Map<String, String> attributes, Predicate<String> isServed) {
-        if (node instanceof Heading) {
+    private static void adapt(Node node, String tag, Map<String, String> attributes, Predicate<String> isServed) {
+        if (tag.equals("pre") || tag.equals("table")) {
+            // on a narrow screen they scroll sideways, which must work by keyboard too
+            attributes.put("tabindex", "0");
+        } else if (node instanceof Heading) {
             attributes.put(
                     "id",
                     words(node)
