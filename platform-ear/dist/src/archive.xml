@@ -29,7 +29,7 @@
     </fileSet>
     <fileSet>
       <directory>../..</directory><outputDirectory>.</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
-      <includes><include>LICENSE</include><include>THIRD-PARTY.md</include><include>CHANGELOG.md</include><include>docs/**</include></includes>
+      <includes><include>LICENSE</include><include>THIRD-PARTY.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include><include>docs/**</include></includes>
     </fileSet>
   </fileSets>
 </assembly>

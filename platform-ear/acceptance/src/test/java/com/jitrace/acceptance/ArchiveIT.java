@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ class ArchiveIT {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
     private static final long ARCHIVE_BYTES_MAX = 350_000_000;
     private static final String NOBODY = "65534";
+    private static final Pattern LINK_TO_FILE = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)");
 
     private Path place;
     private Path program;
@@ -104,6 +106,19 @@ class ArchiveIT {
                 "network",
                 place.resolve("network").toString(),
                 "4");
+    }
+
+    @Test
+    void eachLinkOfItsManualLeadsToOneOfItsFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(program)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".md")).flatMap(ArchiveIT::linkedFiles))
+                    .isNotEmpty()
+                    .allSatisfy(linked -> assertThat(linked).exists());
+        }
+    }
+
+    private static Stream<Path> linkedFiles(Path page) {
+        return LINK_TO_FILE.matcher(text(page)).results().map(link -> page.resolveSibling(link.group(1)));
     }
 
     @Test
