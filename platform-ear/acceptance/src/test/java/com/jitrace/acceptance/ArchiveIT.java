@@ -111,7 +111,10 @@ class ArchiveIT {
     @Test
     void eachLinkOfItsManualLeadsToOneOfItsFiles() throws IOException {
         try (Stream<Path> files = Files.walk(program)) {
-            assertThat(files.filter(file -> file.toString().endsWith(".md")).flatMap(ArchiveIT::linkedFiles))
+            // the server has its own copy, and shows a link that leaves it as plain text
+            Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md"))
+                    .filter(page -> !page.startsWith(program.resolve("app")));
+            assertThat(pages.flatMap(ArchiveIT::linkedFiles))
                     .isNotEmpty()
                     .allSatisfy(linked -> assertThat(linked).exists());
         }
