@@ -1,8 +1,10 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.LabelText;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The issued codes of one order, and what a consumer is told about their items. */
 public record Batch(String ref, String product, String gtin, List<String> codes) {
@@ -14,10 +16,14 @@ public record Batch(String ref, String product, String gtin, List<String> codes)
         return codes.get(index);
     }
 
-    /** The code with one wrong symbol. */
+    /** The code with one wrong symbol, which does not happen to look like a scanner with another keyboard. */
     public String mistyped(int index) {
         String code = code(index);
-        return code.substring(0, 9) + (code.charAt(9) == '7' ? '8' : '7') + code.substring(10);
+        return IntStream.rangeClosed(0, 9)
+                .mapToObj(digit -> code.substring(0, 9) + digit + code.substring(10))
+                .filter(typed -> !typed.equals(code) && !LabelText.suggestsOtherKeyboard(typed))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Names these items in a request. */
