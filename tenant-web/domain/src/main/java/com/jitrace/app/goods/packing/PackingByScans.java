@@ -128,7 +128,9 @@ public class PackingByScans {
     private List<Refusal> add(Station station, String text) {
         Optional<Code> code = Optional.ofNullable(checking.read(List.of(text)).get(text));
         if (code.isEmpty()) {
-            return refused(LabelText.suggestsOtherKeyboard(text) ? "capture.keyboard" : "capture.mistyped");
+            boolean keyboard =
+                    !checking.ownItems(LabelText.onOtherKeyboards(text)).isEmpty();
+            return refused(keyboard ? "capture.keyboard" : "capture.mistyped");
         } else if (station.items().contains(code.get())) {
             return refused("line.scanned-twice");
         }

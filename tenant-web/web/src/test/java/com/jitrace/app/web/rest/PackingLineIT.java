@@ -41,6 +41,14 @@ class PackingLineIT {
         return BRAND.user.post(STATION + "/scans", Body.of("code", code));
     }
 
+    /** What a French scanner types for the code's digits on an American keyboard. */
+    private static String withShiftedDigits(String code) {
+        return code.chars()
+                .mapToObj(symbol ->
+                        Character.toString(Character.isDigit(symbol) ? ")!@#$%^&*(".charAt(symbol - '0') : symbol))
+                .collect(Collectors.joining());
+    }
+
     private static String awaits(Reply reply) {
         return reply.expect(200).object().getString("awaits");
     }
@@ -108,6 +116,19 @@ class PackingLineIT {
         assertThat(itemsIn(pallet)).isEqualTo(3);
         assertThat(wine.verdict(3).getJsonObject("lot").getString("label")).isEqualTo("L7");
         assertThat(wine.state(4)).isEqualTo("NOT_RELEASED");
+    }
+
+    @Test
+    void theKeyboardIsBlamedOnlyIfTheScannerMeantAnIssuedCode() {
+        String issued = BRAND.issued(WINE, 5).codes().stream()
+                .filter(code -> !withShiftedDigits(code).equals(code))
+                .findFirst()
+                .orElseThrow();
+        BRAND.user
+                .post(STATION, Body.of("itemsPerCase", 2).and("lot", "L8").in("CN-SC"))
+                .expect(200);
+        assertThat(scan(withShiftedDigits(issued)).faults()).containsExactly("capture.keyboard");
+        assertThat(scan(withShiftedDigits(Batch.UNKNOWN_CODE)).faults()).containsExactly("capture.mistyped");
     }
 
     @Test
