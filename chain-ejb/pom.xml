@@ -24,12 +24,12 @@
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>2</forkCount></configuration>
+        <configuration><forkCount>${forks}</forkCount></configuration>
       </plugin>
       <!-- Tests that keep every core busy would delay Raft's elections, so they run first, and those with real nodes afterwards. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><forkCount>2</forkCount><runOrder>alphabetical</runOrder></configuration>
+        <configuration><forkCount>${forks}</forkCount><runOrder>alphabetical</runOrder></configuration>
         <executions>
           <execution>
             <!-- the parent's execution; its execution "results" judges both -->
