@@ -81,7 +81,15 @@
             <!-- a chain that lives in a test of the application -->
             <id>in-a-test</id>
             <phase>${withoutChecks}package</phase><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>com/jitrace/chain/node/DirectOrdering.class</include><include>com/jitrace/chain/node/MemoryBlocks.class</include><include>com/jitrace/chain/node/SteppedNode.class</include></includes></configuration>
+            <configuration>
+              <includes>
+                <include>com/jitrace/chain/node/DirectOrdering.class</include>
+                <include>com/jitrace/chain/node/MemoryBlocks.class</include>
+                <include>com/jitrace/chain/node/SteppedNode.class</include>
+              </includes>
+              <!-- the EJB plugin writes it in each build, and a new jar makes Maven compile the modules that use it -->
+              <archive><addMavenDescriptor>false</addMavenDescriptor></archive>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -4,7 +4,8 @@
   <property name="root" location="../.."/>
   <property name="files" location="target/sdk/files"/>
   <property name="template" location="target/sdk/template"/>
-  <property name="archives" location="target/${classes}/com/jitrace/sdk"/>
+  <property name="archives" location="target/sdk"/>
+  <property name="resources" location="target/${classes}/com/jitrace/sdk"/>
   <!-- fixed, so that the same sources give the same checksums -->
   <property name="time" value="2026-11-01T00:00:00"/>
 
@@ -46,8 +47,7 @@
   </macrodef>
 
   <target name="clean">
-    <delete dir="target/sdk"/>
-    <delete><fileset dir="${archives}" includes="*.zip"/></delete>
+    <delete dir="${archives}"/>
   </target>
 
   <target name="files">
@@ -79,5 +79,9 @@
   <target name="archives" depends="clean,files,template">
     <zip destfile="${archives}/files.zip" basedir="${files}" filesonly="true" modificationtime="${time}"/>
     <zip destfile="${archives}/template.zip" basedir="${template}" filesonly="true" defaultexcludes="false" modificationtime="${time}"/>
+    <!-- only what has changed, because a new jar makes Maven compile the modules that use it -->
+    <copy todir="${resources}" overwrite="true">
+      <fileset dir="${archives}" includes="*.zip"><different targetdir="${resources}"/></fileset>
+    </copy>
   </target>
 </project>
