@@ -41,6 +41,9 @@ final class PackGuide {
                 jdk,
                 "PATH",
                 jdk + "/bin:" + System.getenv("PATH"),
+                // its builds end before the JVM's second compiler would pay
+                "MAVEN_OPTS",
+                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "MAVEN_ARGS",
                 "-B -Dmaven.repo.local=" + repository + " -Dmaven.repo.local.tail=" + librariesOfTheBuild(work));
     }

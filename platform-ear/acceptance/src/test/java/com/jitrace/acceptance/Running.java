@@ -28,6 +28,8 @@ public final class Running {
 
     /** Settings that a copy of the demo's data can be started with. */
     private static final List<String> NOT_IN_THE_DATA = List.of(
+            "JITRACE_BACKUP_FOLDER",
+            "JITRACE_MONITORING",
             "JITRACE_HEAP_MB",
             "JITRACE_JVM_OPTIONS",
             "JITRACE_PROXIES",
