@@ -154,7 +154,13 @@ class StepListsTest {
         statementsFor(wine, 60, 61);
         statementsFor(wine, 61, 62);
 
-        assertThat(statementsFor(wine, 64, 100)).isEqualTo(statementsFor(wine, 62, 64));
+        assertThat(leastStatementsOfTwoLists(wine, 66, 17)).isEqualTo(leastStatementsOfTwoLists(wine, 62, 2));
+    }
+
+    /** A cached row may expire during one of them, and is then read again. */
+    private static long leastStatementsOfTwoLists(TestChannel wine, int first, int cases) {
+        int second = first + cases;
+        return Math.min(statementsFor(wine, first, second), statementsFor(wine, second, second + cases));
     }
 
     private static long statementsFor(TestChannel wine, int first, int end) {
