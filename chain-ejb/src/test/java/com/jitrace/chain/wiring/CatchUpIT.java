@@ -28,6 +28,9 @@ class CatchUpIT {
     @Test
     void aWipedNodeComesBackUnderANewKeyCatchesUpWhileEventsRunAndEndsBitIdentical() throws Exception {
         try (Four four = new Four(folder, 4, 0)) {
+            if (TestSize.isFull()) {
+                four.jvmOptions = ChildJvm.FULL_COMPILER;
+            }
             Electorate operators = new Electorate(four);
             four.members.forEach(m -> m.quiet = true);
             four.startAll();

@@ -25,6 +25,9 @@ final class ChildJvm {
     /** Jars first: the archive is made of them alone, and holds for a class path that begins with them. */
     static final String CLASS_PATH = JARS + File.pathSeparator + ownClassPath(false);
 
+    /** For a process whose speed is measured. The others use only the quick compiler, which costs less in a short life. */
+    static final List<String> FULL_COMPILER = List.of("-XX:TieredStopAtLevel=4");
+
     private static final List<String> SHORT_LIVED =
             List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable");
     private static final String ORIGIN = "archive.test/jitrace";
@@ -41,12 +44,14 @@ final class ChildJvm {
     }
 
     static ProcessBuilder of(Class<?> main, List<String> arguments) throws IOException {
-        return of(CLASS_PATH, main, arguments);
+        return of(List.of(), CLASS_PATH, main, arguments);
     }
 
     /** With another class path than {@link #CLASS_PATH} the JVM ignores the archive. */
-    static ProcessBuilder of(String classPath, Class<?> main, List<String> arguments) throws IOException {
-        return java(List.of("-XX:SharedArchiveFile=" + archive(), "-cp", classPath, main.getName()), arguments);
+    static ProcessBuilder of(List<String> options, String classPath, Class<?> main, List<String> arguments)
+            throws IOException {
+        List<String> program = List.of("-XX:SharedArchiveFile=" + archive(), "-cp", classPath, main.getName());
+        return java(Stream.concat(options.stream(), program.stream()).toList(), arguments);
     }
 
     private static ProcessBuilder java(List<String> options, List<String> arguments) {

@@ -48,6 +48,8 @@ final class Four implements AutoCloseable {
     /** The validator sets of all epochs; any of them may have certified a block. */
     final List<ValidatorSet> settled = new ArrayList<>();
 
+    List<String> jvmOptions = List.of();
+
     private final Path operator;
     private final long everyMillis;
     private int rounds;
@@ -82,6 +84,7 @@ final class Four implements AutoCloseable {
 
         void start() throws IOException {
             Process started = ChildJvm.of(
+                            jvmOptions,
                             classPath,
                             program,
                             List.of(

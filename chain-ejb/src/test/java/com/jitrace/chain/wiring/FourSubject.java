@@ -39,6 +39,8 @@ import java.util.stream.IntStream;
 public final class FourSubject {
     private record Sent(SignedBatch batch, long due) {}
 
+    private record StateRoot(long height, String hash) {}
+
     private static final long RETRY_MILLIS = 1_000;
     /** Largest number of open entries while filling: a pool accepts 8 MiB of one author. */
     private static final int FILL_ENTRIES_MAX = 20_000;
@@ -46,6 +48,10 @@ public final class FourSubject {
     private final Node node;
     private final SecretKey operator;
     private final String round;
+
+    /** Tests ask for the head many times a second, and reading a full block each time would slow the node down. */
+    private StateRoot lastRoot = new StateRoot(0, "-");
+
     private volatile long everyMillis;
     private Thread load = new Thread(this::load, "load");
     private final Deque<Sent> open = new ArrayDeque<>();
@@ -223,13 +229,12 @@ public final class FourSubject {
 
     private void head() {
         Head head = node.head();
-        String state = "-";
-        if (head.height() > 0) {
+        if (head.height() != lastRoot.height()) {
             CertifiedBlock block = node.blocks(head.height(), 1).get(0);
-            state = BlockHeader.parse(block.leaves().get(block.leaves().size() - 1))
-                    .state();
+            lastRoot = new StateRoot(
+                    head.height(), BlockHeader.parse(block.leaves().getLast()).state());
         }
-        say("HEAD " + head.height() + " " + state + " "
+        say("HEAD " + head.height() + " " + lastRoot.hash() + " "
                 + head.haltReason().orElse("-").replace(' ', '_') + ".");
     }
 
