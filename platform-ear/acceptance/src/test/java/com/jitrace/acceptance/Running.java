@@ -64,13 +64,15 @@ public final class Running {
         Path parent = Files.createDirectories(root().resolve("work/t"));
         Path home = Files.createTempDirectory(parent, name);
         HOMES.add(home);
-        if (!Boolean.getBoolean("jitrace.keep")) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(home)));
-        }
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(home)));
         return home;
     }
 
-    private static void remove(Path home) {
+    /** Call it for a very large folder, because Failsafe gives the end of its JVM only half a minute. */
+    static void remove(Path home) {
+        if (Boolean.getBoolean("jitrace.keep")) {
+            return;
+        }
         try {
             DataFolder.delete(home);
         } catch (IOException e) {
