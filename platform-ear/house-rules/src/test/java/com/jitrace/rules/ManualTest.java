@@ -109,6 +109,16 @@ class ManualTest {
     }
 
     @Test
+    void theFiguresOfTheReadmeAreThoseOfTheManual() throws IOException {
+        Pattern figure = Pattern.compile("\\d[\\d,.]*\\d(?: (?:ms|s|GB)\\b)?");
+        String section =
+                read(ROOT.resolve("README.md")).split("\n## Figures\n", 2)[1].split("\n## ", 2)[0];
+        assertThat(found(figure, section, 0))
+                .isNotEmpty()
+                .isSubsetOf(found(figure, read(ROOT.resolve("docs/operate/performance.md")), 0));
+    }
+
+    @Test
     void everySettingStandsInTheManualAndNothingElseDoes() throws IOException {
         Set<String> read = new TreeSet<>();
         for (Path file : files()) {
