@@ -47,21 +47,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- If the first execution finds no test, the second adds its results to those of the last build, with their failures. -->
-      <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>last-results</id>
-            <phase>${withoutChecks}pre-integration-test</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/failsafe-reports</directory><includes><include>failsafe-summary.xml</include></includes></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- target/chain.jar: the same classes with a Class-Path to target/lib, so that a node runs without a server -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
