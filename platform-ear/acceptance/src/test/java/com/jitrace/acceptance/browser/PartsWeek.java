@@ -215,7 +215,7 @@ final class PartsWeek {
                 .fill("cell-2-3", "2,53")
                 .click("mend");
         assertThat(supplier.page().getByTestId("import-reading"))
-                .containsText(String.format("In order: %,d. Deviating: 2. With a fault: 0.", SEALS - 2));
+                .containsText(String.format("In order: %d. Deviating: 2. With a fault: 0.", SEALS - 2));
         assertThat(supplier.page().getByTestId("bad-row")).hasCount(GateDay.TOO_THICK.size());
         supplier.click("records-anyway").fill("fgoods-region", "DE-BW").click("import-commit");
         until(supplier, "[data-testid=import-receipt]", String.format("Done: %,d records", SEALS));
