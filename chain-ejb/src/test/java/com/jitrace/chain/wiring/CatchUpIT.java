@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A validator of four loses its disk and returns with a new name and key. It has to fetch all blocks while the others work. */
 @Tag("deep-chain")
 class CatchUpIT {
-    /** A million, as docs/operate/performance.md measures it, needs the machine alone. */
+    /** The number that docs/operate/performance.md names needs the machine alone. */
     private static final int ENTRIES = TestSize.of("four.entries", 20_000, 5_000);
 
     private static final int BATCH = Integer.getInteger("four.batch", 100);
