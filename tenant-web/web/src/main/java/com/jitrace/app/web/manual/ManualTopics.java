@@ -27,7 +27,8 @@ public final class ManualTopics {
             case "tags" -> "protect/nfc.md";
             case "brand" -> "protect/consumer-page.md";
             case "alerts", "thresholds" -> "protect/alerts.md";
-            case "case", "reports", "questions" -> "protect/cases.md";
+            case "case", "questions" -> "protect/cases.md";
+            case "reports" -> "protect/cases.md#consumers-reports";
             case "marks" -> "protect/market.md";
             case "flows" -> "protect/channels.md";
             case "monthly" -> "protect/monthly-report.md";
@@ -36,7 +37,8 @@ public final class ManualTopics {
             case "aftersales", "service" -> "protect/after-sales.md";
             case "domain" -> "protect/own-domain.md";
             case "ownkey" -> "protect/own-key.md";
-            case "incoming", "units" -> "trace/movements.md";
+            case "incoming" -> "guide/distributor.md#receive-a-delivery";
+            case "units" -> "guide/brand.md#release-pack-and-ship";
             case "partners", "brands" -> "trace/trade.md#partnerships";
             case "sites", "sell" -> "trace/trade.md#sites";
             case "lots" -> "trace/trade.md#lots";

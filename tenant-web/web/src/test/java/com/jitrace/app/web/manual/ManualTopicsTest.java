@@ -35,4 +35,13 @@ class ManualTopicsTest {
         ManualPage page = ManualPage.of("# The `gate`\n[one](a.md) [two](pom.xml) <home>", "a.md"::equals);
         assertThat(page.html()).contains("id=\"the-gate\"", "<a href=\"a.md\">one</a> <a>two</a> &lt;home&gt;");
     }
+
+    @Test
+    void theCommentsAroundAGeneratedTableAreNotShown() throws IOException {
+        String markdown = Files.readString(Path.of("../../docs/integrate/rest-api.md"));
+        assertThat(markdown).contains("<!--");
+        assertThat(ManualPage.of(markdown, link -> true).html())
+                .contains("<code>POST /workshops</code></td>")
+                .doesNotContain("&lt;!--");
+    }
 }
