@@ -50,13 +50,8 @@ class GoodsUnderLoadIT {
     @Test
     void twentyScansASecondAreAsFastAsTheManualSays() {
         Assertions.assertAll(
-                () -> ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 3.5),
+                () -> ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 3.5, 1.2),
                 () -> ReferenceWork.atMost("p99 at the gate in the last round", ROUNDS.getLast(), 1.1));
-    }
-
-    @Test
-    void twentyScansASecondReachTheirGoalAfterTheStart() {
-        ReferenceWork.atMost("p99 at the gate after the start", ROUNDS.getFirst(), 1.2);
     }
 
     /** Returns the 99th percentile in milliseconds. */

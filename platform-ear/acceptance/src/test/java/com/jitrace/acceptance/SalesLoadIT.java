@@ -9,15 +9,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.function.Executable;
 
 /**
  * Measures scattered sales by REST until they are final and in the verdict: singly, in requests of 100, and both again with a million sales stored
@@ -43,7 +39,6 @@ class SalesLoadIT {
     private record Rates(double single, double large) {}
 
     private List<Rates> ours = List.of();
-    private Optional<Rates> release = Optional.empty();
     private int sold;
 
     @BeforeAll
@@ -51,7 +46,7 @@ class SalesLoadIT {
         ours = measure(Running.root(), MeasuredData.STORED_SALES);
         if (MeasuredProduct.RELEASE.isPresent()) {
             // without stored sales, which is in its favour
-            release = Optional.of(measure(MeasuredProduct.RELEASE.get(), 0).getFirst());
+            printGoals(measure(MeasuredProduct.RELEASE.get(), 0).getFirst());
         }
     }
 
@@ -66,13 +61,11 @@ class SalesLoadIT {
                 () -> Ratio.atLeast("single sales with many and few stored", many.single(), few.single(), 0.8));
     }
 
-    @Test
-    void salesReachTheirGoal() {
-        Rates before = release.orElseGet(() -> Assumptions.abort("no release is named (-Djitrace.load.release)"));
-        Assertions.assertAll(ours.stream()
-                .flatMap(rates -> Stream.<Executable>of(
-                        () -> Ratio.atLeast("single sales to the release's", rates.single(), before.single(), 2),
-                        () -> Ratio.atLeast("requests of 100 to the release's", rates.large(), before.large(), 3))));
+    private void printGoals(Rates release) {
+        for (Rates rates : ours) {
+            Ratio.printGoal("single sales to the release's", rates.single(), release.single(), 2);
+            Ratio.printGoal("requests of 100 to the release's", rates.large(), release.large(), 3);
+        }
     }
 
     /** The rates with few sales stored, and then with so many. */

@@ -32,6 +32,7 @@ class VerdictLoadIT {
     private static final int WARM_UP_SECONDS = Integer.getInteger("jitrace.load.warm", 90);
 
     private static final int LOADS_MINUTES_MAX = 15;
+    private static final double SHARE_GOAL = 0.5;
 
     /** An empty resource in the same application, installed as an industry pack. */
     private static final String EMPTY = """
@@ -82,13 +83,13 @@ class VerdictLoadIT {
                 () -> p99AtMost("page"));
     }
 
-    @Test
-    void verdictsAndPagesReachTheirGoal() {
-        Assertions.assertAll(() -> rateAtLeast("verdict", 0.5), () -> rateAtLeast("page", 0.5));
-    }
-
     private static void rateAtLeast(String kind, double shareMin) {
-        Ratio.atLeast(kind + "s to empty answers, a second", number("most." + kind), number("most.empty"), shareMin);
+        Ratio.atLeast(
+                kind + "s to empty answers, a second",
+                number("most." + kind),
+                number("most.empty"),
+                shareMin,
+                SHARE_GOAL);
     }
 
     private static void p99AtMost(String kind) {

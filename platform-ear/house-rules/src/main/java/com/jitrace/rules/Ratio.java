@@ -16,6 +16,25 @@ public final class Ratio {
         judge(describe(what, measured, reference) + ", at least " + ratioMin, measured / reference >= ratioMin);
     }
 
+    /** Like {@link #atMost(String, double, double, double)}, with a goal that is printed beside the figure and fails nothing. */
+    public static void atMost(String what, double measured, double reference, double ratioMax, double goal) {
+        atMost(withGoal(what, goal), measured, reference, ratioMax);
+    }
+
+    /** Like {@link #atLeast(String, double, double, double)}, with a goal that is printed beside the figure and fails nothing. */
+    public static void atLeast(String what, double measured, double reference, double ratioMin, double goal) {
+        atLeast(withGoal(what, goal), measured, reference, ratioMin);
+    }
+
+    /** Prints a figure that has a goal but no limit. */
+    public static void printGoal(String what, double measured, double reference, double goal) {
+        System.out.println("ratio of " + describe(withGoal(what, goal), measured, reference));
+    }
+
+    private static String withGoal(String what, double goal) {
+        return what + " (goal: " + goal + ")";
+    }
+
     private static String describe(String what, double measured, double reference) {
         if (!Double.isFinite(reference) || reference <= 0) {
             throw new AssertionError(what + ": the reference was not measured: " + reference);

@@ -19,6 +19,11 @@ public final class ReferenceWork {
         Ratio.atMost(what + " to the reference work, in ms", millis, millis(), timesMax);
     }
 
+    /** The same, with a goal that is printed beside the figure and fails nothing. */
+    public static void atMost(String what, double millis, double timesMax, double goal) {
+        Ratio.atMost(what + " to the reference work, in ms", millis, millis(), timesMax, goal);
+    }
+
     private static double millis() {
         byte[] text = new byte[BYTES];
         Random random = new Random(1);

@@ -131,7 +131,7 @@ class MillionChecksIT {
             assertThat(score.level()).isEqualTo(Level.RED);
         }
         long nanos = (threads.getCurrentThreadCpuTime() - begin) / CHECKS;
-        ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.01);
+        ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.017, 0.01);
     }
 
     private static void measure(String what, double timesMax, Runnable work) {

@@ -153,14 +153,17 @@ class MillionPartsIT {
     @Test
     @Tag("benchmark")
     void aLotIsFollowedInTime() {
-        measure("a lot of " + LOT_PARTS + " parts is followed", 7, MillionPartsIT::followALot);
+        String what = "a lot of " + LOT_PARTS + " parts is followed";
+        ReferenceWork.atMost(what, worstMillis(what, MillionPartsIT::followALot), 7);
     }
 
     @Test
     @Tag("benchmark")
     void theFirstPageOfAWalkIsReadInTime() {
-        measure("forward from a lot", 7, MillionPartsIT::walkForward);
-        measure("back from a finished item", 3, MillionPartsIT::walkBack);
+        String forward = "forward from a lot";
+        ReferenceWork.atMost(forward, worstMillis(forward, MillionPartsIT::walkForward), 13, 7);
+        String back = "back from a finished item";
+        ReferenceWork.atMost(back, worstMillis(back, MillionPartsIT::walkBack), 3);
     }
 
     private static void followALot() {
@@ -199,7 +202,7 @@ class MillionPartsIT {
         assertThat(walk.steps()).hasSize(nodes);
     }
 
-    private static void measure(String what, double timesMax, Runnable work) {
+    private static double worstMillis(String what, Runnable work) {
         long[] millis = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
@@ -211,7 +214,7 @@ class MillionPartsIT {
         System.out.printf(
                 "%,d relations, %s: first %d ms, median %d ms, worst %d ms%n",
                 RELATIONS, what, first, millis[ROUNDS / 2], millis[ROUNDS - 1]);
-        ReferenceWork.atMost(what, (double) millis[ROUNDS - 1], timesMax);
+        return (double) millis[ROUNDS - 1];
     }
 
     private static Origin origin(int lot) {

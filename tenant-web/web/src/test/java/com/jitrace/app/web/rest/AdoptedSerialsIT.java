@@ -305,7 +305,7 @@ class AdoptedSerialsIT {
         assertThat(BRAND.admin.post("releases", Body.codes(scan("K1"))).faults())
                 .containsExactly("capture.unknown-code");
 
-        APPLICATION.clock().move(AdoptionLoadIT.LEASE);
+        APPLICATION.clock().move(AdoptionKillIT.LEASE);
         APPLICATION.upkeep();
         APPLICATION.settleAndPublish();
 
