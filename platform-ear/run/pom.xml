@@ -20,10 +20,23 @@
   <build>
     <plugins>
       <plugin>
-        <!-- .mvn/restart.sh starts this build again with it, and with the same properties as below -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- the development mode compiles changed repositories with it -->
+            <id>processor</id>
+            <phase>package</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.hibernate.orm</groupId><artifactId>hibernate-processor</artifactId><version>${hibernate.version}</version><overWrite>true</overWrite></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- .mvn/restart.sh starts this build again with it, and with the same properties as below -->
             <id>class-path</id>
             <phase>package</phase>
             <goals><goal>build-classpath</goal></goals>

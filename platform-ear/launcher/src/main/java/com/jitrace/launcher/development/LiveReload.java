@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  */
 public final class LiveReload {
     private static final int LOOKS_EVERY_MILLIS = 500;
+    private static final String PROCESSOR = "platform-ear/run/target/hibernate-processor.jar";
     private static final String END_OF_NAME = "</display-name>";
     /** Makes the server check pages for changes on every request; in production it never does. */
     private static final String PAGES_ARE_READ_AGAIN =
@@ -46,8 +48,11 @@ public final class LiveReload {
                 web.resolve("src/main/webapp"),
                 war,
                 List.of(
-                        new ModuleSources(root.resolve("tenant-web/domain"), library(war, "tenant-domain-")),
-                        new ModuleSources(web, war.resolve("WEB-INF/classes"))),
+                        new ModuleSources(
+                                root.resolve("tenant-web/domain"),
+                                library(war, "tenant-domain-"),
+                                Optional.of(root.resolve(PROCESSOR))),
+                        new ModuleSources(web, war.resolve("WEB-INF/classes"), Optional.empty())),
                 say);
     }
 

@@ -8,7 +8,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -20,8 +22,17 @@ import javax.tools.ToolProvider;
  *
  * @param folder the folder with src/main
  * @param classes a folder or a jar
+ * @param processor the jar of Hibernate's processor, for a module with repositories; it finds its libraries on the class path
  */
-record ModuleSources(Path folder, Path classes) {
+record ModuleSources(Path folder, Path classes, Optional<Path> processor) {
+    /** As in the build of tenant-web/domain. */
+    private static final List<String> PROCESSOR_OPTIONS = List.of(
+            "-processor",
+            "org.hibernate.processor.HibernateProcessor",
+            "-AsuppressJakartaDataMetamodel=true",
+            "-AfullyAnnotationConfigured=true",
+            "-Aindex=false");
+
     Path java() {
         return folder.resolve("src/main/java");
     }
@@ -33,15 +44,17 @@ record ModuleSources(Path folder, Path classes) {
     /** Compiles these files and puts their classes into the application. Returns the compiler's errors, or "" if there are none. */
     String compile(List<Path> files, List<Path> classPath) throws IOException {
         Path made = Files.createTempDirectory("classes");
-        List<String> options = List.of(
-                "-proc:none",
+        List<String> options = new ArrayList<>(processor.isPresent() ? PROCESSOR_OPTIONS : List.of("-proc:none"));
+        options.addAll(List.of(
                 "-nowarn",
                 "-parameters",
                 "-g",
                 "-d",
                 made.toString(),
                 "-cp",
-                classPath.stream().map(Path::toString).collect(Collectors.joining(":")));
+                Stream.concat(classPath.stream(), processor.stream())
+                        .map(Path::toString)
+                        .collect(Collectors.joining(":"))));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter said = new StringWriter();
         boolean compiled;

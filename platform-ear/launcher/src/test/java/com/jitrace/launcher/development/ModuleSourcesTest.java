@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hibernate.processor.HibernateProcessor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +34,7 @@ class ModuleSourcesTest {
             out.putNextEntry(new JarEntry("kept.txt"));
             out.closeEntry();
         }
-        module = new ModuleSources(folder.resolve("module"), jar);
+        module = new ModuleSources(folder.resolve("module"), jar, Optional.empty());
         Files.createDirectories(module.java());
         Files.createDirectories(module.resources());
     }
@@ -53,6 +60,50 @@ class ModuleSourcesTest {
             assertThat(loader.getResource("names.txt")).isNotNull();
             assertThat(loader.getResource("kept.txt")).isNotNull();
         }
+    }
+
+    @Test
+    void aChangedQueryIsCheckedAndGetsIntoTheRepositorysBean() throws Exception {
+        Path processor = Path.of(HibernateProcessor.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        module = new ModuleSources(module.folder(), module.classes(), Optional.of(processor));
+        List<Path> classPath = Stream.concat(
+                        Stream.of(module.classes()),
+                        Pattern.compile(":")
+                                .splitAsStream(System.getProperty("java.class.path"))
+                                .map(Path::of))
+                .filter(entry -> !entry.equals(processor))
+                .toList();
+        Path entity = Files.writeString(module.java().resolve("Bottle.java"), """
+                package cellar;
+                @jakarta.persistence.Entity
+                public class Bottle { @jakarta.persistence.Id String code; int year; }
+                """);
+        assertThat(module.compile(List.of(entity, repository("year > 2000")), classPath))
+                .isEmpty();
+
+        assertThat(module.compile(List.of(repository("yaer > 2020")), classPath))
+                .contains("yaer");
+        assertThat(module.compile(List.of(repository("year > 2020")), classPath))
+                .isEmpty();
+
+        try (FileSystem jar = FileSystems.newFileSystem(module.classes())) {
+            assertThat(Files.readString(jar.getPath("cellar/BottleRepository_.class"), StandardCharsets.ISO_8859_1))
+                    .contains("year > 2020");
+        }
+    }
+
+    private Path repository(String condition) throws IOException {
+        return Files.writeString(module.java().resolve("BottleRepository.java"), """
+                package cellar;
+                interface BottleRepository {
+                    org.hibernate.Session session();
+                    @org.hibernate.annotations.processing.HQL("from Bottle where %s") java.util.List<Bottle> young();
+                }
+                """.formatted(condition));
     }
 
     @Test
