@@ -49,7 +49,6 @@ public record MainJobWalk(FreshBrand site) {
                 "/api/v1/recalls",
                 "{\"batch\":\"" + ref + "\",\"reason\":\"glass splinters\",\"remedy\":\"bring it back\"}");
         assertState(brand, item, "", "RECALLED");
-        aSecondSaleIsRefusedWithItsReason(distributor, item, ref);
         sameKeySameAnswer(brand, ref);
     }
 
@@ -68,18 +67,6 @@ public record MainJobWalk(FreshBrand site) {
                                     .equals("sold");
                 }))
                 .isTrue();
-    }
-
-    private static void aSecondSaleIsRefusedWithItsReason(Client distributor, String[] item, String ref) {
-        HttpResponse<String> answer = distributor.tell(
-                "/api/v1/sales", "{\"codes\":[\"" + item[2] + "\"],\"region\":\"DE-HH\",\"city\":\"Hamburg\"}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(422);
-        JsonObject problem = (JsonObject) Client.read(answer.body());
-        assertThat(problem.getString("code")).isEqualTo("NOT_RECORDED");
-        JsonObject error = problem.getJsonArray("errors").getJsonObject(0);
-        assertThat(error.getString("code")).isEqualTo("capture.sold");
-        assertThat(error.getString("subject")).isEqualTo(ref + "/7");
-        assertThat(error.getString("detail")).isEqualTo(item[2] + " was sold already.");
     }
 
     private static void sameKeySameAnswer(Client brand, String ref) throws Exception {

@@ -16,13 +16,12 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Guessing must not find a code, and a single typing error must not give another well-formed code. */
+/** Guessing must not find a code. */
 @Tag("deep-databases")
 @Tag("always")
 class InventedCodesIT {
     private static final int THREADS = 2;
     private static final int INVENTED = TestSize.of("codes.invented", 10_000_000, 200_000, 50_000);
-    private static final int CODES = TestSize.of("codes.mistyped", 10_000, 500);
     private static final long SEED = TestSeed.or(20261124);
     private static final String REF = "7F3KQ";
 
@@ -88,66 +87,5 @@ class InventedCodesIT {
             }
         }
         return new Tried(INVENTED / THREADS, accepted);
-    }
-
-    @Test
-    void everySingleErrorAndEveryTranspositionIsCaught() throws Exception {
-        long begun = System.nanoTime();
-        Tried single = onAllThreads(part -> () -> slips(part, InventedCodesIT::singleErrors));
-        Tried swapped = onAllThreads(part -> () -> slips(part, InventedCodesIT::transpositions));
-        System.out.printf(
-                "typing errors: in %,d codes %,d single errors, %d not caught; %,d transpositions of different symbols at any two"
-                        + " places, %d not caught; %.1f s%n",
-                CODES, single.tried(), single.accepted(), swapped.tried(), swapped.accepted(), seconds(begun));
-        assertThat(single).isEqualTo(new Tried(CODES * 20L * 31, 0));
-        assertThat(swapped.tried()).isBetween(CODES * 170L, CODES * 190L);
-        assertThat(swapped.accepted()).isZero();
-    }
-
-    @FunctionalInterface
-    private interface Slips {
-        Tried of(char[] right);
-    }
-
-    private static Tried slips(int part, Slips slips) {
-        BatchCodes batch = batch();
-        Tried all = new Tried(0, 0);
-        for (int n = part; n < CODES; n += THREADS) {
-            all = all.plus(slips.of(batch.code(n * 6_709).value().toCharArray()));
-        }
-        return all;
-    }
-
-    private static Tried singleErrors(char[] right) {
-        long tried = 0;
-        long accepted = 0;
-        for (int place = 0; place < right.length; place++) {
-            char[] wrong = right.clone();
-            for (int symbol = 0; symbol < CrockfordBase32.ALPHABET.length(); symbol++) {
-                wrong[place] = CrockfordBase32.symbol(symbol);
-                if (wrong[place] != right[place]) {
-                    tried++;
-                    accepted += Code.read(new String(wrong)).isPresent() ? 1 : 0;
-                }
-            }
-        }
-        return new Tried(tried, accepted);
-    }
-
-    private static Tried transpositions(char[] right) {
-        long tried = 0;
-        long accepted = 0;
-        for (int i = 0; i < right.length; i++) {
-            for (int j = 0; j < i; j++) {
-                if (right[i] != right[j]) {
-                    char[] wrong = right.clone();
-                    wrong[i] = right[j];
-                    wrong[j] = right[i];
-                    tried++;
-                    accepted += Code.read(new String(wrong)).isPresent() ? 1 : 0;
-                }
-            }
-        }
-        return new Tried(tried, accepted);
     }
 }

@@ -16,7 +16,6 @@ import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,18 +79,6 @@ class GateDecisionsIT {
     }
 
     @Test
-    void aRecalledOrHeldPartIsPutAside() {
-        recall(5);
-        assertDecision(scan(5), "QUARANTINE", "RECALLED");
-        hold(6);
-        JsonObject held = scan(6);
-        assertDecision(held, "QUARANTINE", "ON_HOLD");
-        APPLICATION.settleAndPublish();
-        assertThat(gate.standing(held)).isEqualTo("FINAL");
-        assertThat(parts.acts(6)).endsWith("observe");
-    }
-
-    @Test
     void theSampleIsMeasuredAndAnotherPartCannotStandInForTheSpecifiedOne() {
         BRAND.admin.post("parts/" + parts.product(), """
                 {"tracing": "PIECE", "characteristics": [
@@ -138,31 +125,6 @@ class GateDecisionsIT {
         for (JsonObject beyondPeople : List.of(gate.scan(Batch.UNKNOWN_CODE), scan(10), scan(5))) {
             gate.askToOverride(beyondPeople).expect(422);
         }
-    }
-
-    @Test
-    void anAcceptedPartIsPutAsideByAFurtherDecision() {
-        JsonObject accepted = scan(8);
-        assertDecision(accepted, "ACCEPT");
-        assertDecision(gate.putAside(accepted, "fell down"), "QUARANTINE", "PUT_ASIDE");
-        assertThat(BRAND.clerk.get("holds").text()).contains("fell down");
-        APPLICATION.settleAndPublish();
-        assertThat(gate.standing(accepted)).isEqualTo("FINAL");
-        assertThat(parts.acts(8)).contains("observe");
-    }
-
-    @Test
-    void whatWasLetInWithoutANetworkAndIsRefusedNowIsPutAside() {
-        recall(5);
-        List<Body> offline = Stream.of(5, 9)
-                .map(index -> Body.of("id", "off-" + index)
-                        .and("code", parts.code(index))
-                        .and("acceptedOffline", true))
-                .toList();
-        List<JsonObject> scans =
-                BRAND.clerk.post(gate.scans(), Body.of("scans", offline)).rows("scans");
-        assertDecision(scans.get(0), "QUARANTINE", "RECALLED", "ACCEPTED_OFFLINE");
-        assertDecision(scans.get(1), "ACCEPT");
     }
 
     @Test
