@@ -11,13 +11,7 @@
     <module>launcher</module>
   </modules>
   <profiles>
-    <profile>
-      <!-- starting and packing need no EAR; Maven leaves this profile out as soon as another one of this file is chosen -->
-      <id>assembly</id>
-      <activation><activeByDefault>true</activeByDefault></activation>
-      <modules><module>ear-web</module><module>ear</module><module>dist</module></modules>
-    </profile>
-    <!-- The tests of the running product need a browser and a large download, so ./mvnw verify leaves them out. These profiles of the root have them. -->
+    <!-- ./mvnw verify leaves out the EAR, the archive and the tests of the running product, which need a browser and a large download. These profiles of the root have them. -->
     <profile>
       <id>quick</id>
       <modules><module>ear-web</module><module>ear</module><module>dist</module><module>acceptance</module></modules>

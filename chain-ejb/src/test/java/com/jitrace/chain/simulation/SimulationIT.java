@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of runs. {@code -Dsimulation.seed=} repeats a single one. */
-@Tag("everyday")
+@Tag("always")
 @Tag("deep-chain")
 @Tag("computing")
 class SimulationIT {

@@ -2,6 +2,7 @@ package com.jitrace.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -31,7 +32,7 @@ class ReleasedEditionTest {
     @Test
     void packsOfEditionOneStillLinkAndCompile() throws IOException {
         JApiCmpArchive released = archive("released", compile(RELEASED));
-        JApiCmpArchive current = archive("current", Path.of("target/classes"));
+        JApiCmpArchive current = archive("current", CompiledClasses.FOLDER);
 
         assertThat(breakingChanges(released, current)).isEmpty();
         assertThat(breakingChanges(current, released))

@@ -76,11 +76,18 @@ public final class TableOwners {
         Set<Use> uses = new HashSet<>();
         for (Path root : roots) {
             for (Path file : files(root, ".java")) {
-                String packageName = PackageSizes.packageOf(root.relativize(file));
+                String packageName = packageOf(root.relativize(file));
                 names(Files.readString(file)).forEach(name -> uses.add(new Use(packageName, name)));
             }
         }
         return uses;
+    }
+
+    private static String packageOf(Path file) {
+        Path folder = file.getParent();
+        return folder == null
+                ? "."
+                : folder.toString().replace(file.getFileSystem().getSeparator(), ".");
     }
 
     private static Stream<String> names(String source) {

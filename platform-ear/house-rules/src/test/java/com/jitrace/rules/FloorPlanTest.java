@@ -24,7 +24,7 @@ class FloorPlanTest {
     @Test
     void thisModuleFollowsItsOwnPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
-                        .differences(Path.of("target/classes"), Path.of("src/main/java")))
+                        .differences(CompiledClasses.FOLDER, Path.of("src/main/java")))
                 .isEmpty();
     }
 

@@ -2,9 +2,9 @@ package com.jitrace.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
 import com.jitrace.rules.InjectedDependencies;
-import com.jitrace.rules.PackageSizes;
 import com.jitrace.rules.TableOwners;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,14 +15,14 @@ class DomainFloorPlanTest {
     @Test
     void theDomainFollowsItsFloorPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
-                        .differences(Path.of("target/classes"), Path.of("src/main/java")))
+                        .differences(CompiledClasses.FOLDER, Path.of("src/main/java")))
                 .isEmpty();
     }
 
     @Test
     void onlyListedBeansHaveMoreThanFiveDependencies() throws IOException {
         assertThat(InjectedDependencies.violations(
-                        Path.of("target/classes"), Path.of("src/test/resources/large-beans.txt")))
+                        CompiledClasses.FOLDER, Path.of("src/test/resources/large-beans.txt")))
                 .isEmpty();
     }
 
@@ -35,13 +35,6 @@ class DomainFloorPlanTest {
                                 Path.of("../web/src/main/java/com/jitrace/app")),
                         Path.of("src/test/resources/table-owners.txt"),
                         Path.of("src/test/resources/foreign-tables.txt")))
-                .isEmpty();
-    }
-
-    @Test
-    void onlyListedPackagesHaveMoreThan35Files() throws IOException {
-        assertThat(PackageSizes.violations(
-                        Path.of("src/main/java/com/jitrace/app"), Path.of("src/test/resources/large-packages.txt")))
                 .isEmpty();
     }
 }

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.security.address.ClientAddress;
+import com.jitrace.rules.CompiledClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import jakarta.json.Json;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** There is one way for each thing that many classes need. */
 class OneWayTest {
     private static final JavaClasses BUILT =
-            new ClassFileImporter().importPaths(Path.of("target/classes"), Path.of("../domain/target/classes"));
+            CompiledClasses.in(CompiledClasses.FOLDER, Path.of("../domain").resolve(CompiledClasses.FOLDER));
 
     @Test
     void jsonIsMadeByTheJsonFactory() {

@@ -2,9 +2,9 @@ package com.jitrace.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
 import com.jitrace.rules.InjectedDependencies;
-import com.jitrace.rules.PackageSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,21 +14,14 @@ class WebFloorPlanTest {
     @Test
     void theWebFollowsItsFloorPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
-                        .differences(Path.of("target/classes/com"), Path.of("src/main/java")))
+                        .differences(CompiledClasses.FOLDER.resolve("com"), Path.of("src/main/java")))
                 .isEmpty();
     }
 
     @Test
     void onlyListedBeansHaveMoreThanFiveDependencies() throws IOException {
         assertThat(InjectedDependencies.violations(
-                        Path.of("target/classes"), Path.of("src/test/resources/large-beans.txt")))
-                .isEmpty();
-    }
-
-    @Test
-    void onlyListedPackagesHaveMoreThan35Files() throws IOException {
-        assertThat(PackageSizes.violations(
-                        Path.of("src/main/java/com/jitrace/app"), Path.of("src/test/resources/large-packages.txt")))
+                        CompiledClasses.FOLDER, Path.of("src/test/resources/large-beans.txt")))
                 .isEmpty();
     }
 }

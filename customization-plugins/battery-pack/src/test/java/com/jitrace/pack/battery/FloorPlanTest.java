@@ -3,6 +3,7 @@ package com.jitrace.pack.battery;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
@@ -13,7 +14,7 @@ class FloorPlanTest {
     @Test
     void thisModuleFollowsItsOwnPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
-                        .differences(Path.of("target/classes"), Path.of("src/main/java")))
+                        .differences(CompiledClasses.FOLDER, Path.of("src/main/java")))
                 .isEmpty();
     }
 
@@ -32,6 +33,6 @@ class FloorPlanTest {
                         "jakarta.enterprise..",
                         "jakarta.inject..",
                         "org.jspecify.annotations")
-                .check(new ClassFileImporter().importPath(Path.of("target/classes")));
+                .check(new ClassFileImporter().importPath(CompiledClasses.FOLDER));
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.pack.food;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.rules.CompiledClasses;
 import com.jitrace.rules.FloorPlan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ class FloorPlanTest {
     @Test
     void thisModuleFollowsItsOwnPlan() throws IOException {
         assertThat(FloorPlan.read(Path.of("src/test/resources/floor-plan.txt"))
-                        .differences(Path.of("target/classes"), Path.of("src/main/java")))
+                        .differences(CompiledClasses.FOLDER, Path.of("src/main/java")))
                 .isEmpty();
     }
 }

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 
 /** What consumers, owners and the brand learn about items after a restore. */
 @Tag("mysql")
+@Tag("always")
 class VerdictsAfterRestoreTest extends RestoreFixture {
     private record Backup(Instant at, long height, List<String> dump) {}
 

@@ -30,11 +30,19 @@ class OtherServersIT {
     private static final Path ROOT =
             Path.of(System.getProperty("jitrace.root", "../..")).toAbsolutePath();
 
-    /** Give the tag {@code mysql} to a test that reaches a migration or much hand-written SQL, not to its variants. The embedded database is a MariaDB. */
+    /** The embedded database is a MariaDB. */
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // for many test classes together
-    void theMigrationsAndTheHandWrittenSqlWorkOnMySql() throws Exception {
-        workOn("mysql-8.4", "mysql");
+    void theMigrationsAndOneClassOfEachFamilyWorkOnMySql() throws Exception {
+        workOn("mysql-8.4", "mysql & always");
+    }
+
+    /** Give the tag {@code mysql} to a test that reaches much hand-written SQL, not to its variants. */
+    @Test
+    @Tag("deep-databases")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void theOtherHandWrittenSqlWorksOnMySql() throws Exception {
+        workOn("mysql-8.4", "mysql & !always");
     }
 
     @Test
@@ -72,6 +80,13 @@ class OtherServersIT {
         }
     }
 
+    /** The tests themselves stay small. The middle size leaves classes out, but none that a tag has chosen. */
+    private static String size(String tags) {
+        return TestSize.isFull() || !tags.equals(EVERY_TEST)
+                ? "small"
+                : System.getProperty("jitrace.test.size", "small");
+    }
+
     private static void run(String kind, String tags, String port, String password)
             throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target/on-" + kind).toAbsolutePath());
@@ -87,9 +102,7 @@ class OtherServersIT {
                         "-Djava.awt.headless=true",
                         "-Djitrace.root=" + ROOT,
                         "-Djitrace.test.fork=" + folder.getFileName(),
-                        // the tests themselves stay small; only the middle size leaves classes out
-                        "-Djitrace.test.size="
-                                + (TestSize.isFull() ? "small" : System.getProperty("jitrace.test.size", "small")),
+                        "-Djitrace.test.size=" + size(tags),
                         "-Dseed=" + TestSeed.or(0),
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
+@Tag("always")
 class CaseworkTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestTroubles TROUBLES = TestTroubles.atShop("Cased");

@@ -77,6 +77,7 @@ class SimultaneousSalesTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void eachSaleOfAGroupIsADecisionOfItsOwnUserWithItsOwnCity() {
         SignedIn other = channel.shop().anotherPerson(Role.DISTRIBUTOR);
 

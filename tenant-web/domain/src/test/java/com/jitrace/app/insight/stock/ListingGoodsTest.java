@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
+@Tag("always")
 class ListingGoodsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 

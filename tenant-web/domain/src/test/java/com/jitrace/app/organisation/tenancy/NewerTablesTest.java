@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** An older program runs on the tables of a newer one, until that removes something. */
 @Tag("mysql")
+@Tag("always")
 class NewerTablesTest {
     private final TestApplication application = TestApplication.running();
 

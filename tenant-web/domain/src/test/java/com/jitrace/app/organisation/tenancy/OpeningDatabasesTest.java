@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
+@Tag("always")
 class OpeningDatabasesTest {
     private final TestApplication application = TestApplication.running();
     private final Databases databases = application.the(Databases.class);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A database of format version 2 in which a crash left work undone. */
 @Tag("mysql")
+@Tag("always")
 class UpgradeToEventLogTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 

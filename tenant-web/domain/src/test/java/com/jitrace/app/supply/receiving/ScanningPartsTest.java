@@ -55,6 +55,7 @@ class ScanningPartsTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void aPartThatWasMeasuredBadStaysOutAtEveryGateUntilASecondPersonLetsItIn() {
         String gate = deliver(0, 9, new Sampling(Sampling.Plan.EVERY, 5));
         assertThat(WORKS.measure(gate, 0, THICK)).isEqualTo(TOO_THICK);
@@ -197,6 +198,7 @@ class ScanningPartsTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void casesComeInBySampleAreOpenedOrGoBackWhole() throws IOException {
         WORKS.register(30, 59, "批-7", GOOD);
         List<String> cases = WORKS.pack(30, 59, 10);
@@ -259,6 +261,7 @@ class ScanningPartsTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void theMigrationKeepsOutWhatEarlierDecisionsPutAside() throws IOException {
         String gate = deliver(70, 71, Sampling.NOTHING);
         WORKS.measure(gate, 70, THICK);

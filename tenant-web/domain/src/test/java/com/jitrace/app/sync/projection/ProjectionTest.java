@@ -111,6 +111,7 @@ class ProjectionTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void theSameBlocksOnceMoreGiveTheSameRows() {
         block(BRAND, new Ship(items(0, 9), SHOP, Details.none()));
         SignedBatch wrong = block(SHOP, new Receive(items(0, 9), LYON));
@@ -126,6 +127,7 @@ class ProjectionTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void aSaleThatIsCorrectedOrReturnedDoesNotCountAndACorrectedReturnCountsAgain() {
         SignedBatch sold = block(BRAND, new Sell(items(0, 9), LYON));
         block(BRAND, correction(sold, 0, 1));
@@ -174,6 +176,7 @@ class ProjectionTest {
 
     @Test
     @Tag("mysql")
+    @Tag("always")
     void aMovedUnitMovesWhatIsInIt() {
         block(BRAND, new Pack(UNIT, Packing.Contents.of((Goods.Loose) items(0, 9)), Details.none()));
         block(BRAND, new Ship(Goods.unit(UNIT), SHOP, Details.none()));

@@ -10,9 +10,11 @@ import com.jitrace.app.web.testing.TestPartner;
 import com.jitrace.rules.TestSize;
 import jakarta.json.JsonObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Goods travel loose, in cases and on pallets, and are sold. */
+/** REST's main story: goods travel loose, in cases and on pallets, and are sold or recalled. */
+@Tag("everyday")
 class MovementsIT {
     private static final int PALLET = TestSize.of("movements.pallet", 10_000, 1_000);
     private static final TestBrand BRAND = TestBrand.shared();

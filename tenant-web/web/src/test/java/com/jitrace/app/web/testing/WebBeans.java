@@ -31,6 +31,7 @@ import com.jitrace.app.web.security.signin.ProjectionFilter;
 import com.jitrace.app.web.template.LegalLinks;
 import com.jitrace.app.web.template.StaticFiles;
 import com.jitrace.app.web.template.Templates;
+import com.jitrace.rules.CompiledClasses;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
@@ -113,7 +114,8 @@ public final class WebBeans implements Extension {
     }
 
     private static Stream<Class<?>> classesOf(String room) {
-        File folder = new File("target/classes/" + (WEB + room).replace('.', '/'));
+        File folder =
+                CompiledClasses.FOLDER.resolve((WEB + room).replace('.', '/')).toFile();
         return Stream.of(Objects.requireNonNull(folder.list(), folder.toString()))
                 .sorted()
                 .flatMap(name -> name.matches("\\w+\\.class")

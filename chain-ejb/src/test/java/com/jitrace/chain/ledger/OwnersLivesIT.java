@@ -23,10 +23,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded lives of one item, in which owners, thieves, a shop and a hostile brand try anything that they can sign. */
-class OwnersLivesTest {
+@Tag("always")
+@Tag("computing")
+class OwnersLivesIT {
     private static final int LIVES = Integer.getInteger("owners.lives", 120);
     private static final int STEPS = 80;
     private static final long FOURTEEN_DAYS = Duration.ofDays(14).toMillis();
