@@ -118,7 +118,7 @@ public final class Sql {
 
     /** A typed text for comparing with an ASCII column, which the database refuses for other characters; those then match nothing. */
     public static String ascii(String typed) {
-        return typed.replaceAll("[^ -~]", "~");
+        return AsciiColumn.searchValue(typed);
     }
 
     /** Its text and values, as the arguments of a cached query. */

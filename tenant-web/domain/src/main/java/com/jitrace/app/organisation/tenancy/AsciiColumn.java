@@ -1,0 +1,11 @@
+package com.jitrace.app.organisation.tenancy;
+
+/** The database refuses to compare an ASCII column, such as an id, with other characters. */
+public final class AsciiColumn {
+    private AsciiColumn() {}
+
+    /** The typed text with "~" for each other character, so that a search for it fails without an error. */
+    public static String searchValue(String typed) {
+        return typed.replaceAll("[^ -~]", "~");
+    }
+}
