@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 record Release(Path folder) {
     private static final String DATA = "data.tar.xz";
     private static final String FIRST = "1b4426f";
-    static final String NEWEST = "ca2e72b4";
+    static final String NEWEST = "e7ee92f2";
 
     static List<String> older() {
-        return List.of(FIRST, "5b19794a");
+        return List.of(FIRST, "5b19794a", "ca2e72b4");
     }
 
     static Stream<String> all() {

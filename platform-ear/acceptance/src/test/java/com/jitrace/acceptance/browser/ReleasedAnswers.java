@@ -64,7 +64,7 @@ record ReleasedAnswers(Caller anybody, JsonObject contents) {
                 String[] roleAndPath = list.split(" ", 2);
                 Caller caller = Objects.requireNonNull(byRole.get(roleAndPath[0]), list);
                 JsonElement now = withoutAlerts(caller.json("/api/v1/" + roleAndPath[1]));
-                differ(list, lists.get(list), now, differences);
+                differ(list, withoutAlerts(lists.get(list)), now, differences);
             }
             return differences;
         });

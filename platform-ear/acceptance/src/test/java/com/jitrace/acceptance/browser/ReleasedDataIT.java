@@ -31,7 +31,23 @@ class ReleasedDataIT {
 
     @Test
     void theDataOfTheNewestReleaseOpenWhole() throws Exception {
-        Release release = Release.named(Release.NEWEST);
+        openWithSecrets(Release.NEWEST);
+    }
+
+    @Tag("deep-installation")
+    @ParameterizedTest
+    @MethodSource("com.jitrace.acceptance.browser.Release#older")
+    void theDataOfAnOlderReleaseOpenWhole(String name) throws Exception {
+        if (Release.named(name).owners().filter(owners -> owners.has("webhook")).isPresent()) {
+            openWithSecrets(name);
+        } else {
+            openWithoutSecrets(name);
+        }
+    }
+
+    /** From 0.3 on, programs, partners and tags hold secrets too. */
+    private static void openWithSecrets(String name) throws Exception {
+        Release release = Release.named(name);
         JsonObject owners = release.owners().orElseThrow();
         Path home = release.unpack();
         ShiftedClock clock = clockOf(home);
@@ -53,17 +69,25 @@ class ReleasedDataIT {
                         secrets::epcisHasItsCaptureEventsAndQuery,
                         secrets::theRouteSellsForItsSecret,
                         () -> secrets.thePartnerOfATierSignsIn(accounts),
-                        () -> new RecordedCalls(anybody, byRole).getTheirAnswersAgain(Release.NEWEST),
+                        () -> whatCameWithRelease04Works(secrets),
+                        () -> new RecordedCalls(anybody, byRole).getTheirAnswersAgain(name),
                         new ReleasedOwners(anybody, owners)::hiddenCodesAreAccepted,
                         () -> theWinePackChecksAProduct(byRole));
             }
         }
     }
 
-    @Tag("deep-installation")
-    @ParameterizedTest
-    @MethodSource("com.jitrace.acceptance.browser.Release#older")
-    void theDataOfAnOlderReleaseOpenWhole(String name) throws Exception {
+    private static void whatCameWithRelease04Works(ReleasedSecrets secrets) {
+        if (secrets.owners().has("voucher")) {
+            assertAll(
+                    secrets::adoptedSerialsHaveTheirStates,
+                    secrets::theDriversLinkTakesAPosition,
+                    secrets::theHiddenCodeGivesTheSameVoucher,
+                    secrets::theWaitingEventMovesItsGoodsWhenItsGlnIsListed);
+        }
+    }
+
+    private static void openWithoutSecrets(String name) throws Exception {
         Release release = Release.named(name);
         Path home = release.unpack();
         ShiftedClock clock = clockOf(home);

@@ -6,9 +6,11 @@ import static com.jitrace.acceptance.browser.Release.text;
 import static com.jitrace.acceptance.browser.Release.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.jitrace.launcher.process.Deadline;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +72,61 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
                 .containsAnyOf(events.toArray(String[]::new));
     }
 
+    void adoptedSerialsHaveTheirStates() {
+        assertThat(rows(owners, "adoptedSerials"))
+                .allSatisfy(serial -> assertThat(text(
+                                anybody.json(text(serial, "path") + "?format=json")
+                                        .getAsJsonObject(),
+                                "state"))
+                        .isEqualTo(text(serial, "state")));
+    }
+
+    void theDriversLinkTakesAPosition() {
+        String link = text(owners.getAsJsonObject("driverLink"), "path").replace("/m/#drive/", "");
+        String points = "{\"link\":\"%s\",\"points\":[{\"latitude\":49.2,\"longitude\":6.2}]}".formatted(link);
+        HttpResponse<String> answer = anybody.call("POST", "/api/v1/driver-waypoints", "application/json", points);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    }
+
+    void theHiddenCodeGivesTheSameVoucher() {
+        JsonObject voucher = owners.getAsJsonObject("voucher");
+        Caller buyer = new Caller(anybody.url(), Map.of("Origin", anybody.url()));
+        assertThat(buyer.call(
+                                "POST",
+                                text(voucher, "path"),
+                                "application/x-www-form-urlencoded",
+                                "inner=" + text(voucher, "hiddenCode"))
+                        .body())
+                .contains(text(voucher, "voucher"));
+    }
+
+    void theWaitingEventMovesItsGoodsWhenItsGlnIsListed() {
+        JsonObject event = owners.getAsJsonObject("waitingEvent");
+        Caller brand = Objects.requireNonNull(byRole.get(text(event, "role")));
+        String capture = "/epcis/capture/" + text(event, "capture");
+        assertThat(text(brand.json(capture).getAsJsonObject(), "waiting")).isEqualTo("1");
+        String partner = brand.json("/api/v1/partners").getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(one -> text(one, "name").equals("Nordlicht Handel"))
+                .map(one -> text(one, "party"))
+                .findFirst()
+                .orElseThrow();
+        String site =
+                "{\"name\":\"Harbour\",\"kind\":\"WAREHOUSE\",\"region\":\"DE-HH\",\"gln\":\"%s\",\"partner\":\"%s\"}"
+                        .formatted(text(event, "gln"), partner);
+
+        String answer =
+                brand.call("POST", "/api/v1/sites", "application/json", site).body();
+
+        assertThat(Deadline.await(
+                        Duration.ofSeconds(60),
+                        () -> text(brand.json(capture).getAsJsonObject(), "waiting")
+                                .equals("0")))
+                .as(answer)
+                .isTrue();
+        assertThat(text(brand.json(capture).getAsJsonObject(), "moved")).isNotEqualTo("0");
+    }
+
     void thePartnerOfATierSignsIn(ReleasedAccounts accounts) throws IOException, GeneralSecurityException {
         JsonObject partner = owners.getAsJsonObject("tierPartner");
         var session = accounts.signIn(text(partner, "user"), text(partner, "password"));
@@ -78,6 +135,8 @@ record ReleasedSecrets(Caller anybody, Map<String, Caller> byRole, JsonObject ow
                 .contains("ACTIVE")
                 .doesNotContain("OFFERED");
         JsonObject stock = session.json("/api/v1/stock").getAsJsonObject();
-        assertThat(stock.getAsJsonArray("incoming")).as("the pallet on its way").isNotEmpty();
+        assertThat(stock.getAsJsonArray("incoming"))
+                .as("the goods on their way")
+                .isNotEmpty();
     }
 }
