@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The work of a brand at the console, after its first day. Each story is walked once; slow variants run in {@code .ci/deep app}. */
+/** The work of a brand at the console, after its first day. The main stories of a brand and a distributor run for each change, the others in {@code .ci/deep app}. */
 class BrandJourneyIT {
     @RegisterExtension
     static final FreshBrand site = FreshBrand.withItems();
@@ -34,6 +34,7 @@ class BrandJourneyIT {
         office.close();
     }
 
+    @Tag("deep-app")
     @Test
     void aProductIsDescribedTranslatedAndShownWithItsFiles() throws IOException {
         new ProductWalk(office).describeAndPublish();
@@ -52,31 +53,37 @@ class BrandJourneyIT {
         assertThat(answer.body()).contains("At most 52428800 bytes are taken here.");
     }
 
+    @Tag("deep-app")
     @Test
     void aBrandSeesItsWordsBeforeConsumersDo() {
         new ProductWalk(office).previewWords();
     }
 
+    @Tag("deep-app")
     @Test
     void labelsGoToAPrinterAndTheWastedOnesAreCancelled() throws IOException {
         new PrintingWalk(office).walk();
     }
 
+    @Tag("deep-app")
     @Test
     void itemsArePackedAndACaseIsShippedWhole() {
         new WarehouseWalk(office).packAndShip();
     }
 
+    @Tag("deep-app")
     @Test
     void anOpenListFollowsChangesAndRefusesAStaleRow() {
         new WarehouseWalk(office).followChanges();
     }
 
+    @Tag("deep-app")
     @Test
     void aPersonApprovesFindsAndShipsByKeyboardAlone() {
         new WarehouseWalk(office).workByKeyboard();
     }
 
+    @Tag("deep-app")
     @Test
     void aListIsSortedPagedExportedAndWorkedInBulkByKeyboard() {
         new ListWalk(office).walk();
@@ -92,41 +99,49 @@ class BrandJourneyIT {
         new TradeWalk(office).walk();
     }
 
+    @Tag("deep-app")
     @Test
     void aConsumerReportsAProblemAndReadsTheAnswer() throws IOException {
         new ReportWalk(office).walk();
     }
 
+    @Tag("deep-app")
     @Test
     void divertedGoodsAppearOnTheOverviewAndTheMap() {
         new CasesWalk(office).findDiversion();
     }
 
+    @Tag("deep-app")
     @Test
     void aReportedItemIsAskedAboutDecidedAndProved(@TempDir Path folder) throws IOException {
         new CasesWalk(office).decideReport(folder);
     }
 
+    @Tag("deep-app")
     @Test
     void stolenGoodsAreFoundInAShop() throws IOException {
         new MarketWalk(office).findStolenGoodsInAShop();
     }
 
+    @Tag("deep-app")
     @Test
     void aPersonIsAppointedDisabledAndErased() {
         new TeamWalk(office).appointAndErase();
     }
 
+    @Tag("deep-app")
     @Test
     void aPersonChangesThePassword() {
         new TeamWalk(office).changePassword();
     }
 
+    @Tag("deep-app")
     @Test
     void formsWorkWithoutScriptAndSigningOutEndsTheSession() throws IOException {
         new TeamWalk(office).workWithoutScript();
     }
 
+    @Tag("deep-app")
     @Test
     void aSecondBrandSignsWithItsOwnKey() throws IOException {
         new OwnKeyWalk(office).makeKeyAndSign();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A consumer checks items, and an owner keeps them in the app. Each story is walked once for every change; its variants run in {@code .ci/deep app}. */
+/** A consumer checks items, and an owner keeps them in the app. Their main stories run for each change, the others in {@code .ci/deep app}. */
 class ConsumerJourneyIT {
     private static final int WIPES = TestSize.of("owners.wipes", 200, 2);
     private static final int FIRST_LOAD_BYTES_MAX = 60 << 10;
@@ -52,6 +52,7 @@ class ConsumerJourneyIT {
         new VerdictPageWalk(site).everyStateReadsWellInEachTranslation(items.next());
     }
 
+    @Tag("deep-app")
     @Test
     void aConsumerComparesThePlace() throws Exception {
         VerdictPageWalk walk = new VerdictPageWalk(site);
@@ -59,6 +60,7 @@ class ConsumerJourneyIT {
         walk.nothingOfTheReadersPlaceButTheRegionLeavesTheBrowser();
     }
 
+    @Tag("deep-app")
     @Test
     void manyUnknownCodesNeedAProofOfWork() throws Exception {
         new VerdictPageWalk(site).aReaderOfManyUnknownCodesPaysForEachWithNewWork();
@@ -97,11 +99,13 @@ class ConsumerJourneyIT {
         walk.everyGoldenVectorPassesInTheBrowser();
     }
 
+    @Tag("deep-app")
     @Test
     void eachPackTellsTheConsumerOfItsStep() throws Exception {
         new IndustriesWalk(site).eachPackTakesAStepAndTellsTheConsumer();
     }
 
+    @Tag("deep-app")
     @Test
     void aPassportsClosedFieldsOpenWithTheBrandsKey() throws IOException {
         new PassportWalk(site).readWithAndWithoutKey();
@@ -113,6 +117,7 @@ class ConsumerJourneyIT {
         new PassportWalk(site).leaveWithTheBrand(folder);
     }
 
+    @Tag("deep-app")
     @Test
     void aBuyerGetsTheItemByReceiptOrByDispute() throws Exception {
         DisputesWalk walk = new DisputesWalk(site, ItemsForOwners.releaseInHamburg(site, 2));
@@ -138,6 +143,7 @@ class ConsumerJourneyIT {
         new HandOverWalk(site, items).byPost();
     }
 
+    @Tag("deep-app")
     @ParameterizedTest
     @MethodSource("languages")
     void anOwnerShowsTheItemReportsItStolenAndReturnsIt(String language) throws IOException {
@@ -163,11 +169,13 @@ class ConsumerJourneyIT {
         new OwnerKeyWalk(site, items).restoreAfterWipes(WIPES);
     }
 
+    @Tag("deep-app")
     @Test
     void anOwnerHearsOfARecallAndFindsItFirst() {
         new OwnerMessagesWalk(site, items).hearOfRecall();
     }
 
+    @Tag("deep-app")
     @Test
     void anOwnerFindsWarrantyServiceAndChosenNews() {
         new OwnerMessagesWalk(site, items).findWarrantyServiceAndNews();

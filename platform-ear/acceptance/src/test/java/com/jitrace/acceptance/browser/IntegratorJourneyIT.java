@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -60,6 +61,7 @@ class IntegratorJourneyIT {
         new MainJobWalk(site).oneItemsLifeFromTheCatalogueToTheRecall();
     }
 
+    @Tag("deep-app")
     @Test
     void aCallIsTriedOnTheApiPage() {
         new ApiPageWalk(site).aCallIsTriedWithTheTypedKeyAndNeverWithTheSession(administrator);
@@ -70,11 +72,13 @@ class IntegratorJourneyIT {
         new EpcisWalk(site).eventsAreCommittedAndFoundBesideTheRecords(releasedPath);
     }
 
+    @Tag("deep-app")
     @Test
     void aWebhookReportsADifferenceInADespatch() throws IOException {
         new WebhookWalk(site, brand, administrator, distributor).aDifferenceReachesTheWebhookAndIsMended(batch);
     }
 
+    @Tag("deep-app")
     @Test
     void aWebShopsOrderIsPacked() throws IOException, GeneralSecurityException {
         new ShopRouteWalk(site, distributor).anOrderIsPackedInTheConsole(linkAtDistributor);
@@ -102,6 +106,7 @@ class IntegratorJourneyIT {
         walk.aRepeatedPostWithItsKeyIsDoneOnce();
     }
 
+    @Tag("deep-app")
     @Test
     void oneOrganisationDoesNotWaitForAnother() throws SQLException {
         new ContentionWalk(site).aLargeSaleOfOneOrganisationDoesNotKeepAnotherOneWaiting();

@@ -45,6 +45,7 @@ class OperatorJourneyIT {
         ProxyWalk.theHostArrivesWithItsPort(folder);
     }
 
+    @Tag("deep-app")
     @Test
     void anOperatorLooksAfterACustomer() throws IOException {
         try (Desk brand = Desk.signIn(site, "brand-admin");
@@ -57,6 +58,7 @@ class OperatorJourneyIT {
         }
     }
 
+    @Tag("deep-app")
     @Test
     void anAdministratorManagesPeopleAndKeysAndTakesAllDataAlong(@TempDir Path folder) throws Exception {
         try (Desk admin = Desk.signIn(site, "brand-admin")) {
@@ -67,6 +69,7 @@ class OperatorJourneyIT {
         }
     }
 
+    @Tag("deep-app")
     @Test
     void aPasskeyIsMadeUsedLostAndRecovered() throws Exception {
         try (PasskeyWalk walk = new PasskeyWalk(site, site.browser())) {

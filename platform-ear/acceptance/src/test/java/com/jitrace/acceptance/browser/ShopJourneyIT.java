@@ -70,17 +70,20 @@ class ShopJourneyIT {
         return new OfflineShopWalk(site, labels.subList(first, first + ITEMS_OF_A_TILL), language);
     }
 
+    @Tag("deep-app")
     @Test
     void casesArePacked() {
         new LineWalk(site, labels).aPackerScansWithoutWaitingAndALineSendsItsFile(worker);
         inputs().theJourneyOfAUnitHasItsPlaces();
     }
 
+    @Tag("deep-app")
     @Test
     void aTagIsOrderedTappedAndWithdrawn() {
         new LineWalk(site, labels).aTapOutlivesReloadPlaceAndLanguageButItsLinkWorksOnce(administrator);
     }
 
+    @Tag("deep-app")
     @Test
     void filesAreCorrectedOnThePage() throws IOException {
         inputs().theTemplatesAreServed();
@@ -88,6 +91,7 @@ class ShopJourneyIT {
         inputs().aCatalogueIsMatchedAndCorrectedOnThePageByItsOwnerAlone(administrator);
     }
 
+    @Tag("deep-app")
     @Test
     void scansAreReadInEachForm() throws IOException {
         inputs().eachFormNamesTheSameItem();

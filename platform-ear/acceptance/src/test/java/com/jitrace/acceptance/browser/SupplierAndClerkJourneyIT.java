@@ -19,6 +19,7 @@ class SupplierAndClerkJourneyIT {
 
     private final OrganisationClient maker = new OrganisationClient(site, site.apiKey("brand-admin"));
 
+    @Tag("deep-app")
     @Test
     void aLotIsOrderedFromANewSupplierSampledClaimedAndAudited() {
         try (Desk admin = Desk.signIn(site, "brand-admin");
@@ -68,6 +69,7 @@ class SupplierAndClerkJourneyIT {
     }
 
     /** Every tenth form gives a code, a Data Matrix and a link. */
+    @Tag("deep-app")
     @Test
     void theGatesCameraReadsLabels(@TempDir Path folder) throws IOException {
         new GateCameraWalk(site, maker).read(10, folder);
