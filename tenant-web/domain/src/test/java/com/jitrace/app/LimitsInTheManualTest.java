@@ -90,6 +90,7 @@ class LimitsInTheManualTest {
                 "docs/operate/security.md; | API key | up to {organisation.account.KeyRequest.VALID_MAX} days, {organisation.account.ManagingKeys.KEYS_MAX} a person |",
                 "docs/operate/security.md; | people in an organisation | {organisation.account.Team.PEOPLE_MAX} |",
                 "docs/protect/consumer-page.md; | description | {consumer.report.ReportWords.DETAILS_CHARACTERS_MAX} characters |",
+                "docs/protect/consumer-page.md; to an organisation | {consumer.report.Reporting.NEW_OF_SOURCE_MAX} |",
                 "docs/protect/consumer-page.md; | unread reports of an organisation | {consumer.report.Reporting.NEW_MAX} |",
                 "docs/integrate/connectors.md; routes of an organisation | {exchange.route.SavingRoutes.ROUTES_MAX} |",
                 "docs/integrate/connectors.md; between runs | 1 to {exchange.route.RouteFormCheck.MINUTES_MAX} |",

@@ -65,7 +65,7 @@ final class CasesWalk {
         Locator alert = page.locator("[data-testid=alert][data-kind=CONSUMER_REPORT]");
         assertThat(alert)
                 .containsText(
-                        new String[] {"an item that the record has with " + site.partnerName()}, BrandOffice.SOON);
+                        new String[] {"an item that the record has with a partner"}, BrandOffice.SOON);
         office.brandAt("reports?q=cheap")
                 .click("report")
                 .click("report-case")

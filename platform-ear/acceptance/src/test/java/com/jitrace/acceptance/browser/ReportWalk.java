@@ -37,7 +37,6 @@ final class ReportWalk {
                         .setLocale("en"))) {
             Page reader = plain.newPage();
             reader.navigate(site.item("SOLD") + "?region=DE-HH");
-            // read first, because the report's alert changes the page
             String headline = reader.getByTestId("headline").innerText();
             String advice = reader.getByTestId("advice").innerText();
             String reference = report(reader);

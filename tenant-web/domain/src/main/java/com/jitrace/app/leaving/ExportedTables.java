@@ -72,8 +72,14 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             .flatMap(List::stream)
             .toList();
 
-    private static final Set<String> COLUMNS_LEFT_OUT =
-            Set.of("wrapped_key", "token_hash", "signed_batch", "commit_key");
+    private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
+            "wrapped_key",
+            "token_hash",
+            "signed_batch",
+            "commit_key",
+            "source_hash",
+            "second_source_hash",
+            "source_hashes");
     private static final int PAGE_ROWS_MAX = 1_000;
 
     void write(String table) throws IOException {

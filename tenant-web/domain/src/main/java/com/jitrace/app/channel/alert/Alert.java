@@ -3,7 +3,8 @@ package com.jitrace.app.channel.alert;
 /**
  * A finding that waits for a person's decision, or has had it. Times are milliseconds since 1970.
  *
- * @param partnerName or "" when the finding names no partner, or the brand itself
+ * @param partnerName or "" when the alert names no partner, or the brand itself
+ * @param withheldName of the partner of an {@linkplain AlertFinding#uncorroborated uncorroborated} finding that nobody has taken up; otherwise ""
  * @param productName or ""
  * @param assignee the account that works on it, or ""
  * @param decision "" while it is open; {@link #ENDED} when its cause went away
@@ -12,12 +13,22 @@ public record Alert(
         long id,
         AlertFinding finding,
         String partnerName,
+        String withheldName,
         String productName,
         long openedAt,
         long changedAt,
         String assignee,
         String decision) {
     public static final String ENDED = "ENDED";
+
+    public boolean withholdsPartner() {
+        return !withheldName.isEmpty();
+    }
+
+    /** The party that the alert names, or "". */
+    public String partner() {
+        return withholdsPartner() ? "" : finding.partner();
+    }
 
     public boolean isOpen() {
         return decision.isEmpty();

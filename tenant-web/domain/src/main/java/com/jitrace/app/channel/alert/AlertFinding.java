@@ -2,6 +2,7 @@ package com.jitrace.app.channel.alert;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All that is known at present about one subject; a later finding replaces it.
@@ -22,6 +23,8 @@ public record AlertFinding(
 
     /** A finding about a partner's goods as a whole counts the checks of this time, and a decision on it holds as long. */
     public static final Duration PARTNER_PERIOD = Duration.ofDays(90);
+
+    private static final Reason FEW_SOURCES = new Reason("few-sources", "");
 
     /**
      * The goods concerned; texts are "" where they are not known or not all the same.
@@ -62,6 +65,24 @@ public record AlertFinding(
 
     public AlertFinding {
         reasons = List.copyOf(reasons);
+    }
+
+    /** The same as the word of too few sources: it is weak, and its alert names no partner until a person takes the case. */
+    public AlertFinding uncorroborated() {
+        return new AlertFinding(
+                kind,
+                subject,
+                Strength.WEAK,
+                partner,
+                goods,
+                extent,
+                Stream.concat(reasons.stream(), Stream.of(FEW_SOURCES))
+                        .distinct()
+                        .toList());
+    }
+
+    public boolean isCorroborated() {
+        return !reasons.contains(FEW_SOURCES);
     }
 
     /** Whether it is about a partner's goods as a whole. */

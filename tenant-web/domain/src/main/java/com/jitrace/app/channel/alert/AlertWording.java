@@ -33,7 +33,7 @@ public record AlertWording(Alert alert, Texts text) {
 
     /** What to do first. */
     public String nextStep() {
-        return text.say(key("next"), partner());
+        return alert.withholdsPartner() ? text.say("alert.withheld.next") : text.say(key("next"), partner());
     }
 
     public List<String> reasons() {
@@ -51,8 +51,11 @@ public record AlertWording(Alert alert, Texts text) {
         return lot.isEmpty() ? alert.productName() : text.say("alert.lot", alert.productName(), lot);
     }
 
-    /** The partner's name, or words for the brand itself. */
+    /** The partner's name, or words for the brand itself or for a partner that is withheld. */
     public String partner() {
+        if (alert.withholdsPartner()) {
+            return text.say("alert.withheld.partner");
+        }
         return alert.partnerName().isEmpty() ? text.say("alert.no-partner") : alert.partnerName();
     }
 

@@ -43,11 +43,11 @@ public record Alerts(Session session) {
         return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
     }
 
-    /** A query for the items of a batch whose codes an open alert doubts that is not weak. */
+    /** A query for the items of a batch whose codes an open alert doubts that is not weak, or that a person has taken. */
     public static Sql doubtedItems(String ref) {
         return Sql.of(
                 "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
-                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND a.strength > 0",
+                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND (a.strength > 0 OR a.assignee <> '')",
                 ref,
                 ref);
     }
@@ -64,7 +64,7 @@ public record Alerts(Session session) {
 
     /** The alerts of a kind about a partner, open or not. */
     public List<Alert> ofPartner(AlertKind kind, String party) {
-        return where(Sql.of("a.kind = ? AND a.partner = ?", kind.name(), party));
+        return where(Sql.of("a.kind = ? AND ? IN (a.partner, a.withheld_partner)", kind.name(), party));
     }
 
     /** @param condition on the alert {@code a} */
@@ -96,6 +96,14 @@ public record Alerts(Session session) {
                 .execute(session);
     }
 
+    /** Lets an alert name the partner that it withheld, because a person has taken its case up. */
+    public void namePartner(long id) {
+        Sql.of(
+                        "UPDATE alert SET partner = withheld_partner, withheld_partner = '' WHERE id = ? AND withheld_partner <> ''",
+                        id)
+                .execute(session);
+    }
+
     /** Closes an open alert. The decision is ASCII of at most 20 characters, and names the text {@code alert.decision.<decision>}. */
     public void decide(long id, String decision, long now) {
         Sql.of(
@@ -106,14 +114,13 @@ public record Alerts(Session session) {
                 .execute(session);
     }
 
-    /** Opens an alert, or replaces the finding of the open one. */
+    /** Opens an alert, or replaces the finding of the open one. A partner that it has named stays named. */
     void store(AlertFinding finding, long now) {
         AlertFinding.Goods goods = finding.goods();
         Sql figures = Sql.of(
-                "strength = ?, partner = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, reasons = ?,"
+                "strength = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, reasons = ?,"
                         + " changed_at = ?",
                 finding.strength().rank(),
-                finding.partner(),
                 goods.productId(),
                 goods.lot(),
                 goods.ref(),
@@ -125,12 +132,21 @@ public record Alerts(Session session) {
                         .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")),
                 now);
+        String named = finding.isCorroborated() ? finding.partner() : "";
+        String withheld = finding.isCorroborated() ? "" : finding.partner();
         Sql.of(
-                        "INSERT INTO alert SET kind = ?, subject = ?, opened_at = ?, ? ON DUPLICATE KEY UPDATE ?",
+                        "INSERT INTO alert SET kind = ?, subject = ?, opened_at = ?, partner = ?, withheld_partner = ?, ? ON DUPLICATE KEY UPDATE"
+                                + " withheld_partner = IF(partner = ?, '', ?), partner = IF(partner <> '' AND partner = ?, partner, ?), ?",
                         finding.kind().name(),
                         finding.subject(),
                         now,
+                        named,
+                        withheld,
                         figures,
+                        withheld,
+                        withheld,
+                        withheld,
+                        named,
                         figures)
                 .execute(session);
     }
@@ -138,18 +154,20 @@ public record Alerts(Session session) {
     /** @param condition on the alert {@code a}, its {@code product} and its {@code partner}, with order and limit */
     List<Alert> where(Sql condition) {
         return Sql.of(
-                        "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name FROM alert a"
+                        "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name,"
+                                + " COALESCE(withheld.name, '') AS withheld_name FROM alert a LEFT JOIN partner withheld ON withheld.party_id = a.withheld_partner"
                                 + " LEFT JOIN partner ON partner.party_id = a.partner LEFT JOIN product ON product.id = a.product_id WHERE ?",
                         condition)
                 .list(session, Alerts::alert);
     }
 
     private static Alert alert(ResultSet row) throws SQLException {
+        String withheld = row.getString("withheld_partner");
         AlertFinding finding = new AlertFinding(
                 AlertKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
                 Strength.ofRank(row.getInt("strength")),
-                row.getString("partner"),
+                withheld.isEmpty() ? row.getString("partner") : withheld,
                 new AlertFinding.Goods(
                         row.getString("product_id"),
                         row.getString("lot"),
@@ -165,6 +183,7 @@ public record Alerts(Session session) {
                 row.getLong("id"),
                 finding,
                 row.getString("partner_name"),
+                row.getString("withheld_name"),
                 row.getString("product_name"),
                 row.getLong("opened_at"),
                 row.getLong("changed_at"),

@@ -45,7 +45,7 @@ public class RaisingAlerts {
                             alert.id(),
                             finding.kind().name(),
                             finding.strength().name(),
-                            finding.partner()));
+                            alert.partner()));
         }
         return Optional.of(alert);
     }

@@ -14,6 +14,8 @@ import java.time.Duration;
 
 /** Says in SQL which items an alert is about. */
 final class AlertStretches {
+    private static final String HOLDER = "IF(a.withheld_partner = '', a.partner, a.withheld_partner)";
+
     private AlertStretches() {}
 
     /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
@@ -21,7 +23,8 @@ final class AlertStretches {
         AlertFinding finding = alert.finding();
         AlertFinding.Goods goods = finding.goods();
         Sql item = Sql.of(
-                "SELECT ref, item_index AS first_index, item_index AS last_index, places, partner AS holder FROM alert WHERE id = ? AND item_index >= 0",
+                "SELECT ref, item_index AS first_index, item_index AS last_index, places, " + HOLDER
+                        + " AS holder FROM alert a WHERE id = ? AND item_index >= 0",
                 alert.id());
         return switch (finding.kind()) {
             case TAG,
@@ -65,7 +68,8 @@ final class AlertStretches {
             case CONSUMER_REPORT ->
                 Sql.of(
                         "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"
-                                + " MAX(a.partner) AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
+                                + " MAX(" + HOLDER
+                                + ") AS holder FROM alert a JOIN case_report c ON c.alert_id = a.id AND c.raised JOIN problem_report p ON p.id = c.report_id"
                                 + " WHERE a.id = ? AND p.ref <> '' GROUP BY p.ref, p.item_index",
                         alert.id());
         };

@@ -123,6 +123,9 @@ public class DecidingCases {
     private void close(Session session, long id, CaseDecision decision, String words) {
         long now = unitOfWork.now();
         new Alerts(session).decide(id, decision.name(), now);
+        if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
+            new Alerts(session).namePartner(id);
+        }
         new CaseLog(session, id)
                 .add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         events.publish(session, new CaseDecided(id, decision.name()));

@@ -28,6 +28,9 @@ import org.hibernate.Session;
 class RaisingReportAlerts implements Subscriber {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
+    /** Counts the sources of reports {@code r}. Each report whose source is not known is one. */
+    private static final String SOURCES = "COUNT(DISTINCT NULLIF(r.source_hash, 0)) + SUM(r.source_hash = 0)";
+
     private record OpenAlert(long id, String subject) {}
 
     private final Databases databases;
@@ -94,12 +97,14 @@ class RaisingReportAlerts implements Subscriber {
                 open.id(),
                 report.id());
         ReportTally tally = Sql.of(
-                        "SELECT COUNT(*), COUNT(DISTINCT NULLIF(ref, ''), item_index), COUNT(DISTINCT reported_at DIV ?) FROM ?",
+                        "SELECT COUNT(*), COUNT(DISTINCT NULLIF(ref, ''), item_index), COUNT(DISTINCT reported_at DIV ?), "
+                                + SOURCES + " FROM ?",
                         DAY_MILLIS,
                         reports)
                 .list(
                         session,
-                        row -> new ReportTally(report.words().kind(), row.getInt(1), row.getInt(2), row.getInt(3)))
+                        row -> new ReportTally(
+                                report.words().kind(), row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4)))
                 .getFirst();
         List<String> places = Sql.of(
                         "SELECT region FROM ? WHERE region <> '' GROUP BY region ORDER BY COUNT(*) DESC, region",
@@ -113,16 +118,29 @@ class RaisingReportAlerts implements Subscriber {
                 new AlertFinding.Goods(report.productId(), "", "", -1),
                 new AlertFinding.Extent(tally.items(), tally.reports(), places),
                 tally.reasons());
-        raising.raise(session, finding).ifPresent(alert -> {
-            Sql.of(
-                            "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
-                            alert.id(),
-                            report.id())
-                    .execute(session);
-            if (!report.ref().isEmpty()) {
-                new Alerts(session).addCode(alert.id(), report.ref(), report.itemIndex());
-            }
-        });
+        raising.raise(session, tally.isCorroborated() ? finding : finding.uncorroborated())
+                .ifPresent(alert -> {
+                    Sql.of(
+                                    "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
+                                    alert.id(),
+                                    report.id())
+                            .execute(session);
+                    if (isItemCorroborated(session, reports, report)) {
+                        new Alerts(session).addCode(alert.id(), report.ref(), report.itemIndex());
+                    }
+                });
+    }
+
+    /** Only then does the item's page change unasked. A second source about another item of the alert is not enough. */
+    private static boolean isItemCorroborated(Session session, Sql reports, ProblemReport report) {
+        return !report.ref().isEmpty()
+                && Sql.of(
+                                        "SELECT " + SOURCES + " FROM ? WHERE r.ref = ? AND r.item_index = ?",
+                                        reports,
+                                        report.ref(),
+                                        report.itemIndex())
+                                .number(session)
+                        > 1;
     }
 
     /** The partner that has, expects or sold the item; "" when that is the brand, or the item is not known. */

@@ -5,32 +5,29 @@ import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.report.ReportKind;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /**
  * The reports of one kind about one partner's items of a product.
  *
  * @param items different items
  * @param days different days (UTC) on which they came
+ * @param sources different networks from which they came
  */
-record ReportTally(ReportKind kind, int reports, int items, int days) {
+record ReportTally(ReportKind kind, int reports, int items, int days, int sources) {
     private static final int STRONG_ITEMS = 5;
     private static final int STRONG_DAYS = 3;
+    private static final int STRONG_SOURCES = 5;
 
-    /** Anybody can send reports, and strong alerts are mailed. So their number alone makes none: it takes several real codes and several days. */
+    /** Anybody can send reports, and strong alerts are mailed. So their number alone makes none: it takes several real codes, days and sources. */
     Strength strength() {
-        if (items >= STRONG_ITEMS && days >= STRONG_DAYS) {
+        if (items >= STRONG_ITEMS && days >= STRONG_DAYS && sources >= STRONG_SOURCES) {
             return Strength.STRONG;
         }
-        return reports > 1
-                        || Set.of(
-                                        ReportKind.COPIED,
-                                        ReportKind.UNAUTHORISED_SELLER,
-                                        ReportKind.CODE_MISSING,
-                                        ReportKind.FOREIGN_LINK)
-                                .contains(kind)
-                ? Strength.MEDIUM
-                : Strength.WEAK;
+        return isCorroborated() ? Strength.MEDIUM : Strength.WEAK;
+    }
+
+    boolean isCorroborated() {
+        return sources > 1;
     }
 
     List<AlertFinding.Reason> reasons() {

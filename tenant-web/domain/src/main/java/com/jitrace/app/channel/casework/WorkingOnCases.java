@@ -27,6 +27,8 @@ public class WorkingOnCases {
     public static final int PHOTOS_MAX = 12;
     public static final int CAPTION_CHARACTERS_MAX = 200;
 
+    private record ReportedItem(String ref, int itemIndex) {}
+
     private final UnitOfWork unitOfWork;
     private final Accounts accounts;
     private final Events events;
@@ -59,6 +61,9 @@ public class WorkingOnCases {
                 return CaseOutcome.ALREADY_DECIDED;
             } else if (!alert.assignee().equals(account)) {
                 new Alerts(session).assign(id, account, unitOfWork.now());
+                if (colleague.isPresent()) {
+                    takeUp(session, id);
+                }
                 long entry = add(
                         session,
                         id,
@@ -71,6 +76,17 @@ public class WorkingOnCases {
             }
             return CaseOutcome.DONE;
         }));
+    }
+
+    /** A person now stands behind what single sources have said so far. Later reports do not inherit that. */
+    private static void takeUp(Session session, long id) {
+        Alerts alerts = new Alerts(session);
+        alerts.namePartner(id);
+        Sql.of(
+                        "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> ''",
+                        id)
+                .list(session, ReportedItem.class)
+                .forEach(item -> alerts.addCode(id, item.ref(), item.itemIndex()));
     }
 
     /** Adds a note, which no partner sees. */

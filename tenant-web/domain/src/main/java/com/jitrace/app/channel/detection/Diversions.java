@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -26,8 +29,8 @@ import org.hibernate.Session;
 record Diversions(Session session, Thresholds thresholds, long now) {
     /** @param outside the sightings that show it */
     private record Signs(Sightings outside, boolean weak, List<AlertFinding.Reason> reasons) {
-        Strength strength(int items) {
-            return weak ? Strength.WEAK : SightingFindings.bySize(items);
+        Strength strength() {
+            return weak ? Strength.WEAK : SightingFindings.byVoices(outside);
         }
     }
 
@@ -52,38 +55,55 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     Optional<AlertFinding> ofLot(Sightings.PartnerLot lot) {
         Sightings all = new Sightings(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
-        return byShare(all, all.shares()).or(() -> byCountry(lot, all)).map(signs -> {
-            AlertFinding.Extent extent = SightingFindings.extent(signs.outside());
-            Stream<AlertFinding.Reason> origin =
-                    signs.outside().origin().map(region -> new AlertFinding.Reason("last-recorded", region)).stream();
-            return SightingFindings.ofLot(
-                    AlertKind.DIVERSION,
-                    lot,
-                    signs.strength(extent.items()),
-                    extent,
-                    Stream.concat(signs.reasons().stream(), origin).toList());
-        });
+        return judge(
+                byShare(all, all.shares()).or(() -> byCountry(lot, all, all::shareIn)),
+                () -> byShare(all, all.sharesByVoices()).or(() -> byCountry(lot, all, all::shareByVoicesIn)),
+                signs -> ofLot(lot, signs));
+    }
+
+    private static AlertFinding ofLot(Sightings.PartnerLot lot, Signs signs) {
+        Stream<AlertFinding.Reason> origin =
+                signs.outside().origin().map(region -> new AlertFinding.Reason("last-recorded", region)).stream();
+        return SightingFindings.ofLot(
+                AlertKind.DIVERSION,
+                lot,
+                signs.strength(),
+                SightingFindings.extent(signs.outside()),
+                Stream.concat(signs.reasons().stream(), origin).toList());
+    }
+
+    /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
+    private static Optional<AlertFinding> judge(
+            Optional<Signs> byItems, Supplier<Optional<Signs>> byVoices, Function<Signs, AlertFinding> finding) {
+        return byItems.map(signs -> byVoices.get()
+                .filter(backed -> !backed.outside().areOfOneSource())
+                .map(finding)
+                .orElseGet(() -> finding.apply(signs).uncorroborated()));
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
     private Optional<AlertFinding> ofPartner(String party) {
         Sightings all = withoutAlert(party);
-        return byShare(all, all.shares())
-                .filter(signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems())
-                .map(signs -> ofPartner(AlertKind.DIVERSION, party, signs));
+        Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
+        return judge(
+                byShare(all, all.shares()).filter(ofSeveralLots),
+                () -> byShare(all, all.sharesByVoices()).filter(ofSeveralLots),
+                signs -> ofPartner(AlertKind.DIVERSION, party, signs));
     }
 
     Optional<AlertFinding> ofSales(String party) {
         Sightings sold = recent(party).with(Concern.SOLD);
-        return Optional.of(sold.shareIn(""))
+        return judge(
+                bySales(sold, sold.shareIn("")),
+                () -> bySales(sold, sold.shareByVoicesIn("")),
+                signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
+    }
+
+    private static Optional<Signs> bySales(Sightings sold, CountryShare abroad) {
+        return Optional.of(abroad)
                 .filter(CountryShare::isMost)
-                .map(share -> ofPartner(
-                        AlertKind.SALES_ABROAD,
-                        party,
-                        new Signs(
-                                sold.and("abroad"),
-                                false,
-                                List.of(new AlertFinding.Reason("sales-abroad", share.percent())))));
+                .map(share -> new Signs(
+                        sold.and("abroad"), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
     }
 
     private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
@@ -91,7 +111,7 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         return new AlertFinding(
                 kind,
                 party,
-                signs.strength(sum.items()),
+                signs.strength(),
                 party,
                 new AlertFinding.Goods(sum.productId(), "", "", -1),
                 SightingFindings.extent(signs.outside()),
@@ -125,10 +145,10 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                 : Optional.empty();
     }
 
-    private Optional<Signs> byCountry(Sightings.PartnerLot lot, Sightings all) {
+    private Optional<Signs> byCountry(Sightings.PartnerLot lot, Sightings all, Function<String, CountryShare> shareIn) {
         Sightings outside = all.with(Concern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
-                .map(all::shareIn)
+                .map(shareIn)
                 .filter(share -> share.standsOutFrom(
                         withoutAlert(lot.holder())
                                 .and("NOT (?)", lot.condition())

@@ -62,7 +62,7 @@ class DoubtedTags implements Subscriber {
                         new AlertFinding.Reason("tag-counter", tag.counter()))
                 .filter(reason -> !reason.argument().equals("0"))
                 .toList();
-        return new AlertFinding(
+        AlertFinding finding = new AlertFinding(
                 AlertKind.TAG,
                 tag.batch() + "/" + tag.item(),
                 strength(tag),
@@ -72,6 +72,7 @@ class DoubtedTags implements Subscriber {
                 new AlertFinding.Extent(
                         1, furtherChips + tag.reused() + tag.invalid() + Integer.signum(tag.skipped()), List.of()),
                 reasons);
+        return finding.strength() == Strength.WEAK ? finding.uncorroborated() : finding;
     }
 
     /** Anybody who knows a code can send wrong signatures, so they stay a weak sign. A second chip needs the keys. */

@@ -43,10 +43,12 @@ class FarRegistrations implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         AlertFinding finding = switch (event.type()) {
             case RegisteredUnreleased.TYPE -> finding(event.as(RegisteredUnreleased.class));
+            // anybody can have made that one check
             case RegisteredAfterFarCheck.TYPE ->
                 finding(
-                        AlertKind.FAR_CHECK_REGISTRATION,
-                        event.as(RegisteredAfterFarCheck.class).check());
+                                AlertKind.FAR_CHECK_REGISTRATION,
+                                event.as(RegisteredAfterFarCheck.class).check())
+                        .uncorroborated();
             default -> finding(AlertKind.FAR_REGISTRATION, event.as(RegisteredFarAway.class));
         };
         databases.of(organisation, session -> raising.raise(session, finding));

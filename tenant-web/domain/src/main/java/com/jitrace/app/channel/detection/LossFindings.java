@@ -29,8 +29,14 @@ record LossFindings(Session session) {
                     new Sightings(session, Sightings.among(GoodsMarks.lostItems(loss.id()))).with(Concern.LOST);
             Sightings.Sum sum = sightings.sum();
             if (sum.items() > 0) {
-                findings.add(finding(
-                        AlertKind.LOST_GOODS_CHECKED, loss, "", sum.productId(), SightingFindings.extent(sightings)));
+                findings.add(SightingFindings.backedBy(
+                        sightings,
+                        finding(
+                                AlertKind.LOST_GOODS_CHECKED,
+                                loss,
+                                "",
+                                sum.productId(),
+                                SightingFindings.extent(sightings))));
             }
         }
         return findings;

@@ -6,6 +6,7 @@ import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
+import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.goods.arrival.Arrivals;
@@ -45,12 +46,14 @@ class SightedGoods implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsSighted.TYPE, GoodsSighted.OF_SOLD_TYPE);
+        return Set.of(GoodsSighted.TYPE, GoodsSighted.OF_SOLD_TYPE, SightingConfirmed.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        GoodsSighted sighted = event.as(GoodsSighted.class);
+        GoodsSighted sighted = event.type().equals(SightingConfirmed.TYPE)
+                ? event.as(SightingConfirmed.class).sighting()
+                : event.as(GoodsSighted.class);
         return databases.of(organisation, session -> {
             findings(session, sighted, event.happenedAt())
                     .filter(finding -> finding.extent().items() > 0)
@@ -70,23 +73,26 @@ class SightedGoods implements Subscriber {
             case SOLD -> new Diversions(session, Thresholds.of(session), now).ofSales(sighted.holder()).stream();
             case LOST -> new LossFindings(session).checked().stream();
             case MISSING ->
-                Stream.of(SightingFindings.ofLot(
-                        AlertKind.MISSING_GOODS_CHECKED,
-                        lot,
-                        Strength.STRONG,
-                        SightingFindings.extent(ofLot),
-                        List.of()));
-            case ENDED_PARTNER -> Stream.of(ofEndedPartner(lot, ofLot));
+                Stream.of(SightingFindings.backedBy(
+                        ofLot,
+                        SightingFindings.ofLot(
+                                AlertKind.MISSING_GOODS_CHECKED,
+                                lot,
+                                Strength.STRONG,
+                                SightingFindings.extent(ofLot),
+                                List.of())));
+            case ENDED_PARTNER -> Stream.of(SightingFindings.backedBy(ofLot, ofEndedPartner(lot, ofLot)));
             case CANCELLED ->
                 Stream.of(SightingFindings.extent(ofBatch))
-                        .map(extent ->
-                                ofBatch(AlertKind.CANCELLED_GOODS_CHECKED, sighted, extent, extent.items() == 1));
+                        .map(extent -> ofBatch(
+                                AlertKind.CANCELLED_GOODS_CHECKED, sighted, ofBatch, extent, extent.items() == 1));
             case NOT_RELEASED ->
                 Stream.of(SightingFindings.extent(ofBatch))
                         .filter(extent -> extent.items() >= UNRELEASED_FROM_ITEMS)
                         .map(extent -> ofBatch(
                                 AlertKind.UNRELEASED_GOODS_CHECKED,
                                 sighted,
+                                ofBatch,
                                 extent,
                                 extent.places().size() < SPREAD_FROM_REGIONS));
         };
@@ -99,20 +105,22 @@ class SightedGoods implements Subscriber {
         return SightingFindings.ofLot(
                 AlertKind.ENDED_PARTNER,
                 lot,
-                silent ? Strength.WEAK : SightingFindings.bySize(extent.items()),
+                silent ? Strength.WEAK : SightingFindings.byVoices(sightings),
                 extent,
                 silent ? List.of(new AlertFinding.Reason("silent-partner", "")) : List.of());
     }
 
     private static AlertFinding ofBatch(
-            AlertKind kind, GoodsSighted sighted, AlertFinding.Extent extent, boolean weak) {
-        return new AlertFinding(
-                kind,
-                sighted.batch(),
-                weak ? Strength.WEAK : SightingFindings.bySize(extent.items()),
-                "",
-                new AlertFinding.Goods(sighted.product(), "", sighted.batch(), -1),
-                extent,
-                List.of());
+            AlertKind kind, GoodsSighted sighted, Sightings sightings, AlertFinding.Extent extent, boolean weak) {
+        return SightingFindings.backedBy(
+                sightings,
+                new AlertFinding(
+                        kind,
+                        sighted.batch(),
+                        weak ? Strength.WEAK : SightingFindings.byVoices(sightings),
+                        "",
+                        new AlertFinding.Goods(sighted.product(), "", sighted.batch(), -1),
+                        extent,
+                        List.of()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Makes findings of sightings. */
 final class SightingFindings {
-    private static final int STRONG_FROM_ITEMS = 20;
+    private static final int STRONG_FROM_VOICES = 20;
 
     private SightingFindings() {}
 
@@ -17,8 +17,13 @@ final class SightingFindings {
         return new AlertFinding.Extent(sum.items(), sum.times(), sightings.places(AlertFinding.PLACES_MAX));
     }
 
-    static Strength bySize(int items) {
-        return items >= STRONG_FROM_ITEMS ? Strength.STRONG : Strength.MEDIUM;
+    static Strength byVoices(Sightings sightings) {
+        return sightings.voices() >= STRONG_FROM_VOICES ? Strength.STRONG : Strength.MEDIUM;
+    }
+
+    /** The finding as far as the sources of these sightings back it. */
+    static AlertFinding backedBy(Sightings sightings, AlertFinding finding) {
+        return sightings.areOfOneSource() ? finding.uncorroborated() : finding;
     }
 
     static String subject(Sightings.PartnerLot lot) {

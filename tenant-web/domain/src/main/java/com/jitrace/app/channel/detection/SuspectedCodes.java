@@ -36,6 +36,11 @@ class SuspectedCodes implements Subscriber {
     /** A keen owner makes many checks too, but seldom two on one day. */
     private static final int MEDIUM_FROM_FURTHER_CHECKS = 4;
 
+    private static final int MEDIUM_FROM_SOURCES = 10;
+
+    /** One of them may be hostile, and one the item's honest buyer. */
+    private static final int CORROBORATED_FROM_SOURCES = 3;
+
     private final Databases databases;
     private final ReadModel model;
     private final RaisingAlerts raising;
@@ -79,7 +84,7 @@ class SuspectedCodes implements Subscriber {
                 state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
         int checks = sold ? history.sinceSale().checks() : history.checks();
         Histories histories = new Histories(session);
-        return Optional.of(new AlertFinding(
+        AlertFinding finding = new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
                 // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
@@ -87,14 +92,18 @@ class SuspectedCodes implements Subscriber {
                 names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
                 new AlertFinding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
                 new AlertFinding.Extent(1, checks, histories.places(ref, index)),
-                reasons(history.score())));
+                reasons(history.score()));
+        boolean corroborated = finding.strength() != Strength.WEAK || history.sources() >= CORROBORATED_FROM_SOURCES;
+        return Optional.of(corroborated ? finding : finding.uncorroborated());
     }
 
     private static Strength strength(History history, int checks, long furtherChecks) {
         if (history.score().level() != Level.ALERT) {
             return Strength.STRONG;
         }
-        return (checks >= MEDIUM_FROM_CHECKS && furtherChecks >= MEDIUM_FROM_FURTHER_CHECKS)
+        return (checks >= MEDIUM_FROM_CHECKS
+                                && furtherChecks >= MEDIUM_FROM_FURTHER_CHECKS
+                                && history.sources() >= MEDIUM_FROM_SOURCES)
                         || history.regions().size() >= MEDIUM_FROM_REGIONS
                 ? Strength.MEDIUM
                 : Strength.WEAK;

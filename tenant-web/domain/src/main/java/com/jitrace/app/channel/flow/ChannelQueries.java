@@ -1,11 +1,13 @@
 package com.jitrace.app.channel.flow;
 
 import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -20,6 +22,17 @@ import org.hibernate.Session;
 record ChannelQueries(Session session, ChannelFilter filter, long today) {
     private static final int TOP_PLACES_MAX = 3;
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
+
+    /** The items outside a territory, those of them with a named place, and how many count when each source has one voice. */
+    private record Voices(long voices, long items, long namedItems) {
+        long repeatedItems() {
+            return items - voices;
+        }
+
+        OutsideItems counted() {
+            return new OutsideItems(voices, Math.min(voices, items - namedItems));
+        }
+    }
 
     List<PlaceSum> places() {
         Map<String, OutsideItems> outside = outside("place");
@@ -55,15 +68,17 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                 .toList();
     }
 
+    /** A ranking accuses, so it counts voices, and leaves out the partners that only one source speaks against. */
     List<PartnerRank> partners() {
-        Map<String, OutsideItems> outside = outside("holder");
+        Map<String, Voices> voices = voices("holder", " HAVING NOT " + Sightings.OF_ONE_SOURCE);
+        Map<String, OutsideItems> outside = counted(voices);
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
                                 + " WHERE holder IN (?) AND place <> '' AND concern <> 'SOLD' AND ? GROUP BY holder",
                         outside.keySet(),
                         ofPeriodAndProduct())
                 .sums(session);
-        Map<String, List<String>> places = mostFirst(outside("CONCAT(holder, ' ', place)"))
+        Map<String, List<String>> places = mostFirst(counted(voices("CONCAT(holder, ' ', place)", "")))
                 .map(sum -> List.of(sum.getKey().split(" ", -1)))
                 .collect(Collectors.groupingBy(List::getFirst, Collectors.mapping(List::getLast, Collectors.toList())));
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
@@ -76,7 +91,9 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         sum.getKey(),
                         names.getOrDefault(sum.getKey(), sum.getKey()),
                         sum.getValue(),
-                        placed.getOrDefault(sum.getKey(), 0L),
+                        placed.getOrDefault(sum.getKey(), 0L)
+                                - Objects.requireNonNull(voices.get(sum.getKey()))
+                                        .repeatedItems(),
                         places.getOrDefault(sum.getKey(), List.of()).stream()
                                 .limit(TOP_PLACES_MAX)
                                 .toList(),
@@ -111,6 +128,24 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         Concern.OUTSIDE.name(),
                         ofFilter()),
                 row -> new OutsideItems(row.getLong(2), row.getLong(2) - row.getLong(3)));
+    }
+
+    private Map<String, Voices> voices(String key, String having) {
+        return byKey(
+                Sql.of(
+                        "SELECT " + key + ", " + Sightings.VOICES
+                                + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
+                                + " FROM item_sighting FORCE INDEX (item_sighting_source) WHERE concern = ? AND ? GROUP BY 1"
+                                + having,
+                        Concern.OUTSIDE.name(),
+                        ofFilter()),
+                row -> new Voices(row.getLong(2), row.getLong(3), row.getLong(4)));
+    }
+
+    private static Map<String, OutsideItems> counted(Map<String, Voices> voices) {
+        return voices.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, sum -> sum.getValue().counted()));
     }
 
     private Sql ofFilter() {

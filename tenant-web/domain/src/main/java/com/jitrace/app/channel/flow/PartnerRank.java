@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * What left the channel of a partner.
  *
+ * @param outside at most one item for each source
  * @param placedItems its unsold items that were checked with a place, anywhere
  * @param topPlaces the ISO 3166-2 regions outside its territory with the most items, the first with most
  */

@@ -84,17 +84,23 @@ public class AskingPartners {
                     unitOfWork.now(),
                     "",
                     0);
+            new Alerts(session).namePartner(id);
             new StoredQuestions(session).add(question, id, who.accountId());
             new CaseLog(session, id)
                     .add(new CaseEntry(
-                            CaseStep.ASKED, who.displayName(), alert.partnerName(), words, question.askedAt()));
+                            CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
             events.publish(session, new PartnerAsked(question.id(), id));
             return CaseOutcome.DONE;
         }));
     }
 
+    /** Asking takes a case up, so it reaches a partner that the alert withholds too. */
+    private static String partnerName(Alert alert) {
+        return alert.withholdsPartner() ? alert.withheldName() : alert.partnerName();
+    }
+
     private boolean canAnswer(Alert alert) {
-        return !alert.partnerName().isEmpty()
+        return !partnerName(alert).isEmpty()
                 && organisations
                         .partyById(alert.finding().partner())
                         .filter(party -> partnerships.state(party) != PartnershipState.OFFERED)

@@ -45,6 +45,9 @@ public class ProblemReport {
     @SuppressWarnings("UnusedVariable") // read by SQL
     private long storedBytes;
 
+    /** Outlasts an erasure, because a report without it would count as independent. */
+    private int sourceHash;
+
     @SuppressWarnings("NullAway.Init")
     protected ProblemReport() {}
 
@@ -124,6 +127,14 @@ public class ProblemReport {
         if (status == ReportStatus.CLOSED) {
             this.contact = "";
         }
+    }
+
+    void comeFrom(int hash) {
+        sourceHash = hash;
+    }
+
+    int sourceHash() {
+        return sourceHash;
     }
 
     void takeUp(long bytes) {

@@ -1,7 +1,9 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -27,6 +29,9 @@ public class Reporting {
 
     /** So that the holder of one code cannot fill the inbox. */
     static final int NEW_OF_ITEM_MAX = 100;
+
+    /** So that one network fills neither the inbox nor a code's share of it. Many phones can share a network, so it is no handful. */
+    static final int NEW_OF_SOURCE_MAX = 25;
 
     /** Of one organisation. Beyond it a report is taken with its words alone. */
     static final long STORED_BYTES_MAX = 2L << 30;
@@ -58,10 +63,12 @@ public class Reporting {
     private final UnitOfWork unitOfWork;
     private final ReportReaders readers;
     private final Events events;
+    private final Keyring keyring;
     private final RandomGenerator random;
 
     @Inject
-    Reporting(UnitOfWork unitOfWork, ReportReaders readers, Events events, RandomGenerator random) {
+    Reporting(UnitOfWork unitOfWork, ReportReaders readers, Events events, Keyring keyring, RandomGenerator random) {
+        this.keyring = keyring;
         this.unitOfWork = unitOfWork;
         this.readers = readers;
         this.events = events;
@@ -69,7 +76,7 @@ public class Reporting {
     }
 
     /**
-     * Stores a report. Throws {@link com.jitrace.app.limit.Busy} when too many photos come at the same time.
+     * Stores a report from the source of this thread's request. Throws {@link com.jitrace.app.limit.Busy} when too many photos come at the same time.
      *
      * @param uploads up to three photos of up to 8 MB each, as they were uploaded
      * @param answered the verdict that the consumer saw
@@ -100,7 +107,10 @@ public class Reporting {
         brand.ifPresent(
                 known -> known.item().ifPresentOrElse(report::concern, () -> report.concernProduct(known.productId())));
         return unitOfWork
-                .inDatabaseOf(reader.orElseThrow(), session -> keep(session, report, photos, answered))
+                .inDatabaseOf(reader.orElseThrow(), session -> {
+                    report.comeFrom(Source.ofCaller().hash(keyring.derived(session, reader.orElseThrow())));
+                    return keep(session, report, photos, answered);
+                })
                 .<Outcome>map(code -> new NotReported(List.of(code)))
                 .orElseGet(() -> new Reported(report.reference(), token));
     }
@@ -136,6 +146,8 @@ public class Reporting {
             return Optional.of("report.full");
         } else if (stored.newAboutTheSameCode(report) >= NEW_OF_ITEM_MAX) {
             return Optional.of("report.item-full");
+        } else if (stored.newFromTheSameSource(report) >= NEW_OF_SOURCE_MAX) {
+            return Optional.of("report.network-full");
         } else if (!hasRoom && !photos.isEmpty()) {
             return Optional.of("report.photos-full");
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.report;
 
+import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -37,6 +38,14 @@ public record StoredReports(Session session) {
                 .number(session);
     }
 
+    long newFromTheSameSource(ProblemReport report) {
+        return Sql.of(
+                        "SELECT COUNT(*) FROM problem_report WHERE status = 'NEW' AND source_hash = ? AND source_hash <> ?",
+                        report.sourceHash(),
+                        Source.UNKNOWN_HASH)
+                .number(session);
+    }
+
     long newAboutTheSameCode(ProblemReport report) {
         // a GTIN is public, so all of a product's reports without an item count as those of one code
         Sql same = report.productId().isEmpty()
@@ -50,7 +59,7 @@ public record StoredReports(Session session) {
                 .number(session);
     }
 
-    /** Closes reports and leaves of them what cases count: item, kind, region and time. Returns the event if any was open. */
+    /** Closes reports and leaves of them what cases count: item, kind, region, time and source. Returns the event if any was open. */
     Optional<ReportsClosed> erase(List<String> ids, long now) {
         List<String> open = unclosed(Sql.of("r.id IN (?)", ids), ids.size());
         Sql.of(

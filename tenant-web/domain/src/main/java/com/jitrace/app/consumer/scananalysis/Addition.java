@@ -2,6 +2,9 @@ package com.jitrace.app.consumer.scananalysis;
 
 /** What a visit adds to an item's counts. Regions are those that the consumer named, in ISO 3166-2. */
 public sealed interface Addition {
+    /** The region that the consumer named, or "". */
+    String region();
+
     /** One more check, with a region or "". */
     record Reader(String region) implements Addition {}
 
@@ -12,6 +15,11 @@ public sealed interface Addition {
     enum HiddenCode implements Addition {
         /** It is right, but the item has an owner. */
         SECOND_CLAIM,
-        WRONG
+        WRONG;
+
+        @Override
+        public String region() {
+            return "";
+        }
     }
 }

@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class CheckRows {
     private final List<List<?>> days = new ArrayList<>();
     private final List<List<?>> sightings = new ArrayList<>();
 
+    private final Set<GoodsSighted> sighted = new LinkedHashSet<>();
     private final Instant now;
     private @Nullable ZoneId zone;
 
@@ -57,27 +60,36 @@ final class CheckRows {
      *
      * @param showsItem whether the check tells where the item is
      */
-    Optional<GoodsSighted> add(Check check, boolean showsItem) {
+    Optional<GoodsSighted> add(Check check, int sourceHash, boolean showsItem) {
         Place unnamed = new Place(check.guessedRegion(), !check.guessedRegion().isEmpty());
-        Place place = check.namedRegion().isEmpty() ? unnamed : new Place(check.namedRegion(), false);
+        String named = check.addition().region();
+        Place place = named.isEmpty() ? unnamed : new Place(named, false);
         if (check.addition() instanceof Addition.HiddenCode typed) {
             int wrong = typed == Addition.HiddenCode.WRONG ? 1 : 0;
             addToItemDay(check, place, 0, wrong, 1 - wrong);
             return Optional.empty();
         }
         if (check.addition() instanceof Addition.Placed) {
-            takeBack(check, unnamed);
+            takeBack(check, sourceHash, unnamed);
         }
         CheckedItem item = check.item();
         addToItemDay(check, place, 1, 0, 0);
         items.add(List.of(
                 item.ref(), item.index(), item.stage(), place.guessed() ? "" : place.region(), 1, check.month()));
         days.add(List.of(check.epochDay(), item.productId(), place.region(), 1, place.guessed() ? 1 : 0));
-        return showsItem && item.isInChannel() ? sight(check, place) : Optional.empty();
+        Optional<GoodsSighted> sighting =
+                showsItem && item.isInChannel() ? sight(check, sourceHash, place) : Optional.empty();
+        sighting.ifPresent(sighted::add);
+        return sighting;
+    }
+
+    /** All that {@link #add} has returned, each once. */
+    List<GoodsSighted> sighted() {
+        return List.copyOf(sighted);
     }
 
     /** Removes the check that was counted before its consumer named a place. */
-    private void takeBack(Check check, Place place) {
+    private void takeBack(Check check, int sourceHash, Place place) {
         flush();
         CheckedItem item = check.item();
         Sql ofItem = Sql.of("ref = ? AND item_index = ?", item.ref(), item.index());
@@ -101,7 +113,16 @@ final class CheckRows {
                         there,
                         item.productId())
                 .execute(session);
-        Sql.of("DELETE FROM item_sighting WHERE ? AND ? AND guessed = ?", ofItem, there, place.guessed())
+        // what other sources have seen stays
+        Sql sighting = Sql.of("? AND ? AND guessed = ?", ofItem, there, place.guessed());
+        Sql.of("DELETE FROM item_sighting WHERE ? AND source_hash = ? AND second_source_hash = 0", sighting, sourceHash)
+                .execute(session);
+        Sql.of(
+                        "UPDATE item_sighting SET source_hash = IF(source_hash = ?, second_source_hash, source_hash), second_source_hash = 0"
+                                + " WHERE ? AND ? IN (source_hash, second_source_hash)",
+                        sourceHash,
+                        sighting,
+                        sourceHash)
                 .execute(session);
     }
 
@@ -135,8 +156,8 @@ final class CheckRows {
                 more + ", guessed = guessed + VALUES(guessed)");
         write(
                 sightings,
-                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad)",
-                "ref = ref");
+                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad, source_hash)",
+                "second_source_hash = IF(second_source_hash = 0 AND source_hash <> VALUES(source_hash), VALUES(source_hash), second_source_hash)");
     }
 
     private void write(List<List<?>> rows, String into, String ifPresent) {
@@ -144,7 +165,7 @@ final class CheckRows {
         rows.clear();
     }
 
-    private Optional<GoodsSighted> sight(Check check, Place place) {
+    private Optional<GoodsSighted> sight(Check check, int sourceHash, Place place) {
         CheckedItem item = check.item();
         Concern concern = item.concern(place.region());
         boolean abroad = item.way().isAbroad(place.region());
@@ -164,7 +185,8 @@ final class CheckRows {
                 item.lot(),
                 Areas.fromChain(item.way().lastRegion()),
                 check.epochDay(),
-                abroad));
+                abroad,
+                sourceHash));
         return fits
                 ? Optional.empty()
                 : Optional.of(new GoodsSighted(

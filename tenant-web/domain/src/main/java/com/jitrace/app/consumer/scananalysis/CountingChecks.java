@@ -65,7 +65,7 @@ public class CountingChecks implements BackgroundWorker {
     }
 
     private void offer(CheckedItem item, long day, Addition addition, Visit visit) {
-        if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion())))) {
+        if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion()), visit.source()))) {
             LOG.log(
                     Level.WARNING,
                     "a code check was answered but not counted: the write queue is full ({0} checks)",

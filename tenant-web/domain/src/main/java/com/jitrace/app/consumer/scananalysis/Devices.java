@@ -2,14 +2,9 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tells checks from repeated page loads: a check is one device on one day (UTC). A device is a keyed hash of its address prefix (/24 or /64), user
+ * Tells checks from repeated page loads: a check is one device on one day (UTC). A device is a keyed hash of its address prefix (/24 or /48), user
  * agent and item. The random key stays in memory and is destroyed with all its hashes when the day ends. When the memory limit is reached, some
  * hashes are dropped early and their devices may be counted again.
  */
@@ -31,8 +26,6 @@ final class Devices {
     private static final long PREFIXES_MAX = 300_000;
 
     private static final int KEY_BYTES = 32;
-    private static final int IPV4_PREFIX_BYTES = 3;
-    private static final int IPV6_PREFIX_BYTES = 8;
 
     private record Device(long hash, boolean placed) {}
 
@@ -75,7 +68,7 @@ final class Devices {
             prefixes.invalidateAll();
             keyDay = epochDay;
         }
-        String net = prefix(visit.address()) + "\n" + item;
+        String net = visit.source().network() + "\n" + item;
         long key = hash(net);
         long device = hash(net + "\n" + visit.userAgent());
         Prefix known = Objects.requireNonNullElse(prefixes.getIfPresent(key), Prefix.UNSEEN);
@@ -106,15 +99,5 @@ final class Devices {
     private long hash(String text) {
         return ByteBuffer.wrap(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)))
                 .getLong();
-    }
-
-    private static String prefix(String address) {
-        try {
-            InetAddress read = InetAddress.getByName(address);
-            int kept = read instanceof Inet6Address ? IPV6_PREFIX_BYTES : IPV4_PREFIX_BYTES;
-            return HexFormat.of().formatHex(Arrays.copyOf(read.getAddress(), kept));
-        } catch (UnknownHostException unreadable) {
-            return "";
-        }
     }
 }

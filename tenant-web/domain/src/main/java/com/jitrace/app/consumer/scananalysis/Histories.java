@@ -33,7 +33,8 @@ public record Histories(Session session) {
                             "scored_regions",
                             "crowded_days",
                             "second_claims",
-                            "level"),
+                            "level",
+                            "source_hashes"),
                     Stream.of(Cause.values()).map(Cause::column))
             .toList();
 
@@ -110,7 +111,8 @@ public record Histories(Session session) {
                 String.join(" ", score.regions()),
                 score.crowdedDays(),
                 score.secondClaims(),
-                score.level().name()));
+                score.level().name(),
+                history.voices().text()));
         Stream.of(Cause.values()).forEach(cause -> values.add(score.points(cause)));
         return values;
     }
@@ -149,7 +151,8 @@ public record Histories(Session session) {
                 new History.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
                 score,
                 CodeMark.valueOf(row.getString("mark")),
-                row.getLong("marked_at"));
+                row.getLong("marked_at"),
+                Voices.parse(row.getString("source_hashes")));
     }
 
     private static List<String> words(String text) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * What is known of an item's checks.
  *
- * @param regions those that consumers named, at most 50; guessed places are not among them
+ * @param regions those that consumers named, at most 50 and one for each source; guessed places are not among them
  * @param firstCheck its day (UTC) like 2026-11-23, only its month if an early version stored it, or ""
  * @param markedAt milliseconds since 1970, or 0
  */
@@ -18,9 +18,11 @@ public record History(
         SinceSale sinceSale,
         Score score,
         CodeMark mark,
-        long markedAt) {
+        long markedAt,
+        Voices voices) {
     /** The history of an item without checks. */
-    public static final History NONE = new History(0, List.of(), "", new SinceSale(0, 0), Score.ZERO, CodeMark.NONE, 0);
+    public static final History NONE =
+            new History(0, List.of(), "", new SinceSale(0, 0), Score.ZERO, CodeMark.NONE, 0, Voices.NONE);
 
     /** @param saleLeaf the log index of the sale that the checks followed; 0 = none, -1 = whichever sale is the present one */
     public record SinceSale(long saleLeaf, int checks) {}
@@ -42,12 +44,21 @@ public record History(
 
     /** The history with its points faded to this day. */
     History on(long epochDay) {
-        return new History(checks, regions, firstCheck, sinceSale, score.on(epochDay), mark, markedAt);
+        return new History(checks, regions, firstCheck, sinceSale, score.on(epochDay), mark, markedAt, voices);
     }
 
-    History plus(Check check, Thresholds thresholds) {
+    /** How many independent sources have checked the code or typed a hidden code for it. */
+    public int sources() {
+        return voices.sourcesOf(checks);
+    }
+
+    History plus(Check check, int sourceHash, Thresholds thresholds) {
+        Voices.Voice voice = voices.of(sourceHash);
+        Addition heard = voice.heard(check.addition());
+        Score faded = score.on(check.epochDay());
+        boolean unreleased = check.item().isUnreleased();
         int more = check.addition() instanceof Addition.Reader ? 1 : 0;
-        String region = check.namedRegion();
+        String region = heard.region();
         boolean known = region.isEmpty() || regions.contains(region) || regions.size() == Score.REGIONS_MAX;
         long sale = check.item().saleLeaf();
         return new History(
@@ -57,14 +68,24 @@ public record History(
                         : Stream.concat(regions.stream(), Stream.of(region)).toList(),
                 firstCheck.isEmpty() ? LocalDate.ofEpochDay(check.epochDay()).toString() : firstCheck,
                 more == 0 ? sinceSale : new SinceSale(sale, sale == 0 ? 0 : checksSince(sale) + 1),
-                score.on(check.epochDay()).plus(check.addition(), check.item().isUnreleased(), thresholds),
+                voice.repeats(check)
+                        ? faded.plusRepeated(heard, unreleased, thresholds)
+                        : faded.plus(heard, unreleased, thresholds),
                 mark,
-                markedAt);
+                markedAt,
+                voices.plus(check, sourceHash));
     }
 
     /** Any mark but COPIED lifts a warning, so the score restarts. */
     History marked(CodeMark newMark, long now) {
         return new History(
-                checks, regions, firstCheck, sinceSale, newMark == CodeMark.COPIED ? score : Score.ZERO, newMark, now);
+                checks,
+                regions,
+                firstCheck,
+                sinceSale,
+                newMark == CodeMark.COPIED ? score : Score.ZERO,
+                newMark,
+                now,
+                voices);
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param points by cause, as of the day
  * @param day the last day with a check, and what that day has added
  * @param regions those that were counted as places
- * @param crowdedDays days with at least three checks; they tell many people from one keen owner
+ * @param crowdedDays days with checks from at least three sources; they tell many people from one keen owner
  */
 public record Score(
         Map<Cause, Double> points, Day day, List<String> regions, int crowdedDays, int secondClaims, Level level) {
@@ -26,7 +26,10 @@ public record Score(
     private static final int SPREAD_REGIONS = 3;
     private static final int RED_CROWDED_DAYS = 10;
 
-    /** @param epochDay days since 1970, UTC */
+    /**
+     * @param epochDay days since 1970, UTC
+     * @param checks one for each source
+     */
     public record Day(long epochDay, int checks, double points, boolean hasRegion) {}
 
     public Score {
@@ -75,13 +78,18 @@ public record Score(
                 new Score(points, day, regions, crowdedDays, secondClaims + 1, level).with(Cause.SECOND_CLAIM);
             case Addition.HiddenCode.WRONG -> with(Cause.WRONG_INNER_CODE);
         };
-        return new Score(
-                added.points,
-                added.day,
-                added.regions,
-                added.crowdedDays,
-                added.secondClaims,
-                added.judged(thresholds));
+        return added.withLevel(thresholds);
+    }
+
+    /** The same for a source that repeats itself: it adds points, but is not one more person. */
+    Score plusRepeated(Addition addition, boolean beforeRelease, Thresholds thresholds) {
+        Score added = plus(addition, beforeRelease, thresholds);
+        Day next = new Day(day.epochDay(), day.checks(), added.day.points(), added.day.hasRegion());
+        return new Score(added.points, next, added.regions, crowdedDays, secondClaims, level).withLevel(thresholds);
+    }
+
+    private Score withLevel(Thresholds thresholds) {
+        return new Score(points, day, regions, crowdedDays, secondClaims, judged(thresholds));
     }
 
     private Score withReader() {

@@ -9,6 +9,18 @@ import org.hibernate.Session;
 
 /** Some of the places at which a brand's items were checked, in the caller's transaction on its database. */
 public record Sightings(Session session, Sql condition) {
+    /**
+     * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link Source}. Second sources count too, so that
+     * a network that checks each item first does not silence the others.
+     */
+    public static final String VOICES = """
+            LEAST(COUNT(DISTINCT ref, item_index), GREATEST(COUNT(DISTINCT NULLIF(second_source_hash, 0)),
+              COUNT(DISTINCT NULLIF(source_hash, 0)) + COUNT(DISTINCT ref, IF(source_hash = 0, item_index, NULL))))""";
+
+    /** Whether such rows, at least one, all come from one source. */
+    public static final String OF_ONE_SOURCE =
+            "(MIN(source_hash) > 0 AND MIN(source_hash) = MAX(source_hash) AND MAX(second_source_hash) = 0)";
+
     private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
 
     /**
@@ -58,6 +70,40 @@ public record Sightings(Session session, Sql condition) {
                         condition)
                 .list(session, Sum.class)
                 .getFirst();
+    }
+
+    public int voices() {
+        return (int) Sql.of("SELECT " + VOICES + " FROM item_sighting WHERE ?", condition)
+                .number(session);
+    }
+
+    public boolean areOfOneSource() {
+        return Sql.of("SELECT " + OF_ONE_SOURCE + " FROM item_sighting WHERE ?", condition)
+                        .number(session)
+                > 0;
+    }
+
+    /** Like {@link #shares}, but each source has at most one item outside the territory. */
+    public LotSightings sharesByVoices() {
+        LotSightings items = shares();
+        Sightings named = with(Concern.OUTSIDE).and("NOT guessed");
+        Sightings guessed = with(Concern.OUTSIDE).and("guessed");
+        int namedOutside = named.voices();
+        int guessedOutside = guessed.voices();
+        return new LotSightings(
+                items.named() - items.namedOutside() + namedOutside,
+                namedOutside,
+                named.and("abroad").voices(),
+                items.guessed() - items.guessedOutside() + guessedOutside,
+                guessedOutside,
+                guessed.and("abroad").voices());
+    }
+
+    /** Like {@link #shareIn}, but each source has at most one item there. */
+    public CountryShare shareByVoicesIn(String country) {
+        CountryShare items = shareIn(country);
+        int voices = and("abroad AND ? IN ('', LEFT(place, 2))", country).voices();
+        return new CountryShare(country, voices, items.checked() - items.items() + voices);
     }
 
     /** The items outside the lot that has the most. */
@@ -122,6 +168,21 @@ public record Sightings(Session session, Sql condition) {
 
     public void delete() {
         Sql.of("DELETE FROM item_sighting WHERE ?", condition).execute(session);
+    }
+
+    /** Whether a second source has seen the same. */
+    static boolean isConfirmed(Session session, GoodsSighted sighted) {
+        Sql row = Sql.of(
+                "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
+                sighted.batch(),
+                sighted.item(),
+                sighted.holder(),
+                sighted.place(),
+                sighted.guessed(),
+                sighted.concern());
+        return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", row)
+                        .number(session)
+                > 0;
     }
 
     /** The sightings of testers. */

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.key.DerivedKeys;
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,10 +24,12 @@ import org.hibernate.Session;
 public class StoringChecks {
     private final Databases databases;
     private final Events events;
+    private final Keyring keyring;
     private final Clock clock;
 
     @Inject
-    StoringChecks(Databases databases, Events events, Clock clock) {
+    StoringChecks(Databases databases, Events events, Keyring keyring, Clock clock) {
+        this.keyring = keyring;
         this.clock = clock;
         this.databases = databases;
         this.events = events;
@@ -44,25 +48,40 @@ public class StoringChecks {
                         Collectors.toList()));
         databases.of(brand, session -> {
             Thresholds thresholds = Thresholds.of(session);
+            DerivedKeys keys = keyring.derived(session, brand);
             CheckRows rows = new CheckRows(session, clock.instant());
             Map<Histories.Item, History> histories = new Histories(session).lock(List.copyOf(byItem.keySet()));
             byItem.forEach((item, ofItem) -> histories.put(
-                    item, add(session, rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds)));
+                    item, add(session, rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
             rows.flush();
+            rows.sighted().stream()
+                    .filter(sighted ->
+                            Objects.requireNonNull(histories.get(new Histories.Item(sighted.batch(), sighted.item())))
+                                            .sources()
+                                    > 1)
+                    .filter(sighted -> Sightings.isConfirmed(session, sighted))
+                    .forEach(sighted -> events.publish(session, new SightingConfirmed(sighted)));
             new Histories(session).store(histories);
             checks.stream().mapToLong(Check::epochDay).min().ifPresent(day -> CheckRows.forgetOld(session, day));
             return true;
         });
     }
 
-    private History add(Session session, CheckRows rows, History before, List<Check> checks, Thresholds thresholds) {
+    private History add(
+            Session session,
+            CheckRows rows,
+            History before,
+            List<Check> checks,
+            Thresholds thresholds,
+            DerivedKeys keys) {
         CheckedItem item = checks.getFirst().item();
         boolean watched = before.mark().isWatched() && item.way().mark() != GoodsMark.TESTER;
         History history = before;
         for (Check check : checks) {
-            history = history.plus(check, thresholds);
+            int sourceHash = check.source().hash(keys);
+            history = history.plus(check, sourceHash, thresholds);
             // a code that is copied, shown in public or on a tester says nothing about where its item is
-            rows.add(check, watched).ifPresent(sighted -> events.publish(session, sighted));
+            rows.add(check, sourceHash, watched).ifPresent(sighted -> events.publish(session, sighted));
         }
 
         Score score = history.score();

@@ -28,6 +28,10 @@ public record Visit(String address, String userAgent, boolean person, String gue
         this(address, userAgent, person, "", "");
     }
 
+    public Source source() {
+        return Source.of(address);
+    }
+
     public Visit withGuess(String region) {
         return new Visit(address, userAgent, person, region, tapReceipt);
     }

@@ -1,11 +1,14 @@
 package com.jitrace.app.consumer.tap;
 
+import com.jitrace.app.consumer.scananalysis.Source;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.nfc.SunMessage;
 import com.jitrace.app.goods.nfc.TagKeys;
 import com.jitrace.app.goods.nfc.TaggedItems;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,10 +21,12 @@ public class CheckingTaps {
     private final TaggedItems tagged;
     private final Databases databases;
     private final Events events;
+    private final Keyring keyring;
     private final Clock clock;
 
     @Inject
-    CheckingTaps(TaggedItems tagged, Databases databases, Events events, Clock clock) {
+    CheckingTaps(TaggedItems tagged, Databases databases, Events events, Keyring keyring, Clock clock) {
+        this.keyring = keyring;
         this.tagged = tagged;
         this.databases = databases;
         this.events = events;
@@ -29,18 +34,20 @@ public class CheckingTaps {
     }
 
     /** The receipt; empty for a code without a tag. The counter is stored before it returns. */
-    public Optional<String> redeem(Code code, String data, String mac, String userAgent) {
+    public Optional<String> redeem(Code code, String data, String mac, Visit visit) {
         return tagged.locate(code).map(item -> {
             TagKeys keys = tagged.keys(item);
-            return TapReceipt.of(store(item, keys.open(data, mac)), keys, userAgent, clock.millis());
+            return TapReceipt.of(
+                    store(item, keys.open(data, mac), visit.source()), keys, visit.userAgent(), clock.millis());
         });
     }
 
-    private Tap store(IssuedItem item, Optional<SunMessage> message) {
+    private Tap store(IssuedItem item, Optional<SunMessage> message, Source source) {
         return databases.of(item.brand(), session -> {
             TapHistory history = TapHistory.lock(session, item);
             long now = clock.millis();
-            Tap tap = message.isPresent() ? history.add(message.get(), now) : history.addInvalid(now);
+            int sourceHash = source.hash(keyring.derived(session, item.brand()));
+            Tap tap = message.isPresent() ? history.add(message.get(), sourceHash, now) : history.addInvalid(now);
             history.store(session);
             history.doubt().ifPresent(doubt -> events.publish(session, doubt));
             return tap;

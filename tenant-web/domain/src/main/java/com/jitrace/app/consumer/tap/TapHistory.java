@@ -33,6 +33,7 @@ final class TapHistory {
     private int invalid;
     private int skipped;
     private long doubtedAt;
+    private int reuseSourceHash;
     private boolean newDoubt;
 
     private TapHistory(IssuedItem item, ResultSet row) throws SQLException {
@@ -46,6 +47,7 @@ final class TapHistory {
         invalid = row.getInt("invalid");
         skipped = row.getInt("skipped");
         doubtedAt = row.getLong("doubted_at");
+        reuseSourceHash = row.getInt("source_hash");
     }
 
     static TapHistory lock(Session session, IssuedItem item) {
@@ -66,7 +68,8 @@ final class TapHistory {
         return new Tap(Tap.Result.INVALID, 0);
     }
 
-    Tap add(SunMessage message, long now) {
+    /** A source that reuses links again and again counts once. */
+    Tap add(SunMessage message, int sourceHash, long now) {
         boolean newChip = !counters.containsKey(message.uid());
         int highest = counters.getOrDefault(message.uid(), 0);
         if (newChip && counters.size() == CHIPS_MAX) {
@@ -74,8 +77,9 @@ final class TapHistory {
         }
         if (!newChip && message.counter() <= highest) {
             boolean retry = message.counter() == highest && now - tappedAt < RETRY.toMillis();
-            if (!retry && countDoubt(now)) {
+            if (!retry && sourceHash != reuseSourceHash && countDoubt(now)) {
                 reused++;
+                reuseSourceHash = sourceHash;
             }
             return new Tap(Tap.Result.REUSED, message.counter());
         }
@@ -112,13 +116,14 @@ final class TapHistory {
                 .map(chip -> chip.getKey() + ":" + chip.getValue())
                 .collect(Collectors.joining(" "));
         Sql.of(
-                        "UPDATE tag_tap SET chips = ?, tapped_at = ?, reused = ?, invalid = ?, skipped = ?, doubted_at = ? WHERE ref = ? AND item_index = ?",
+                        "UPDATE tag_tap SET chips = ?, tapped_at = ?, reused = ?, invalid = ?, skipped = ?, doubted_at = ?, source_hash = ? WHERE ref = ? AND item_index = ?",
                         chips,
                         tappedAt,
                         reused,
                         invalid,
                         skipped,
                         doubtedAt,
+                        reuseSourceHash,
                         item.ref(),
                         item.index())
                 .execute(session);

@@ -72,7 +72,7 @@ public class Verifying {
     public String redeemTap(String typed, String data, String mac, Visit visit) {
         try {
             return Code.read(typed)
-                    .flatMap(code -> taps.redeem(code, data, mac, visit.userAgent()))
+                    .flatMap(code -> taps.redeem(code, data, mac, visit))
                     .orElse("");
         } catch (RuntimeException e) {
             logFailure(e);

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.key;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public final class DerivedKeys {
 
     public byte[] batchKey(String ref) {
         return derive(ref, "batch-key");
+    }
+
+    /** Tells consumers' networks apart without naming them. */
+    public int networkHash(String network) {
+        return ByteBuffer.wrap(derive(network, "network-hash")).getInt();
     }
 
     /** @param gtin 14 digits */

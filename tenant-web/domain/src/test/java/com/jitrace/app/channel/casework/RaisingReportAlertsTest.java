@@ -45,7 +45,8 @@ class RaisingReportAlertsTest {
         troubles.report(0, ReportKind.FAULTY, "another kind");
         assertThat(troubles.alerts(AlertKind.CONSUMER_REPORT))
                 .extracting(Alert::partnerName)
-                .containsExactly(wine.shop().name(), "", wine.shop().name());
+                .as("a single report names nobody")
+                .containsExactly(wine.shop().name(), "", "");
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.organisation.tenancy.Databases;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class CountingHiddenCodesTest {
@@ -37,6 +38,12 @@ class CountingHiddenCodesTest {
 
         type(owner.another(), hidden, 2);
         assertThat(score(owner).secondClaims()).isOne();
+
+        APPLICATION.clock().move(Duration.ofDays(1));
+        type(owner.another(), hidden, 2);
+        assertThat(score(owner).secondClaims()).as("the same network again").isOne();
+        type(owner.another(), hidden, 3);
+        assertThat(score(owner).secondClaims()).isEqualTo(2);
     }
 
     private static void type(TestOwner person, String typed, int network) {

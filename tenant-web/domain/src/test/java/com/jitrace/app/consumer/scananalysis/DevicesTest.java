@@ -51,6 +51,14 @@ class DevicesTest {
     }
 
     @Test
+    void theSubnetsOfOneIpv6NetworkShareItsTwoChecks() {
+        assertThat(IntStream.range(0, 256)
+                        .mapToObj(i -> new Visit("2001:db8:1:" + i + "::1", "Mozilla/5.0 (" + i + ")", true))
+                        .flatMap(visit -> devices.visit(DAY, ITEM, visit, "").stream()))
+                .hasSize(2);
+    }
+
+    @Test
     void oneSubnetAddsTwoChecksAndOneRegionADay() {
         List<Addition> counted = IntStream.range(0, 50)
                 .mapToObj(i -> devices.visit(

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
 final class SimulatedItem {
     static final int REGIONS_OF_A_COUNTRY = 10;
     static final int NO_REGION = -1;
+
+    private static final CheckedItem UNRELEASED = item(ItemState.ISSUED);
+    private static final CheckedItem RELEASED = item(ItemState.RELEASED);
 
     record PageView(double day, long subnet, int browser, int region, Optional<Addition.HiddenCode> typed) {}
 
@@ -49,16 +54,21 @@ final class SimulatedItem {
     /** Gives the visits to the product's own devices and score, as its page does: first without a place, then with it. */
     Outcome judged() {
         Devices devices = new Devices(new SplittableRandom(0));
-        Score score = Score.ZERO;
+        History history = History.NONE;
         Level highest = Level.NONE;
         int ofCopies = 0;
         int toAlert = Integer.MAX_VALUE;
         for (PageView view :
                 views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
             long day = 20_000 + (long) Math.floor(view.day());
-            for (Addition addition : additions(devices, day, view)) {
-                score = score.on(day).plus(addition, view.day() < 0, Thresholds.DEFAULT);
+            Visit visit = new Visit(address(view), "browser " + view.browser(), true);
+            for (Addition addition : additions(devices, day, view, visit)) {
+                history = history.plus(
+                        new Check(view.day() < 0 ? UNRELEASED : RELEASED, day, addition, "", visit.source()),
+                        sourceHash(view),
+                        Thresholds.DEFAULT);
             }
+            Score score = history.score();
             highest = score.level().compareTo(highest) > 0 ? score.level() : highest;
             ofCopies += view.day() >= firstCopy ? 1 : 0;
             toAlert = ofCopies > 0 && score.level() != Level.NONE ? Math.min(toAlert, ofCopies) : toAlert;
@@ -66,9 +76,21 @@ final class SimulatedItem {
         return new Outcome(highest, toAlert);
     }
 
-    private static List<Addition> additions(Devices devices, long day, PageView view) {
-        String address = HexFormat.of().toHexDigits(view.subnet()).replaceAll("(....)", "$1:") + ":1";
-        Visit visit = new Visit(address, "browser " + view.browser(), true);
+    /** Each subnet is a /48. */
+    private static String address(PageView view) {
+        return HexFormat.of().toHexDigits(view.subnet(), 12).replaceAll("(....)", "$1:") + ":1";
+    }
+
+    /** As many different ones as the product has. */
+    private static int sourceHash(PageView view) {
+        return 1 + new SplittableRandom(view.subnet()).nextInt(65_535);
+    }
+
+    private static CheckedItem item(String stage) {
+        return new CheckedItem(new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemWay.UNKNOWN);
+    }
+
+    private static List<Addition> additions(Devices devices, long day, PageView view, Visit visit) {
         List<Addition> all = new ArrayList<>();
         devices.visit(day, "item", visit, "").ifPresent(all::add);
         if (view.region() != NO_REGION) {

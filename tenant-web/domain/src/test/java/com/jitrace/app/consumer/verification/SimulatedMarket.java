@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.geo.Areas;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,12 @@ final class SimulatedMarket {
     static final int DAYS = 90;
     static final int LOT_ITEMS = 1_000;
     static final int PALLET_ITEMS = 500;
+    static final Source HOSTILE = Source.of("192.0.2.1");
+
+    private static final int SLANDERED_LOTS = 5;
+    private static final int SLANDERED_ITEMS = 30;
+    private static final int SLANDER_DAYS = 20;
+    private static final int CARRIER_NETWORKS = 20;
 
     private static final int LOTS = 1_000;
     private static final int PARTNERS = 20;
@@ -58,17 +65,25 @@ final class SimulatedMarket {
     /** @param soldOn the day of its recorded sale; after the quarter if there is none */
     record Item(Lot lot, int index, boolean inSet, boolean tester, int soldOn) {}
 
-    /** One device on one day. */
-    record Scan(Item item, int day, String typed, String guessed, boolean honest) {}
+    /** One device on one day; {@code honest} is false for the buyers of a trouble's goods. */
+    record Scan(Item item, int day, String typed, String guessed, boolean honest, Source source) {}
+
+    /** The honest lots whose items the hostile source checks. */
+    final List<Lot> slandered = new ArrayList<>();
 
     final List<Trouble> troubles = new ArrayList<>();
     final List<Scan> scans = new ArrayList<>();
 
     private final Random random;
+
+    /** Apart from the other, so that a seed gives the same scans whatever their networks. */
+    private final Random networks;
+
     private final Map<Lot, Integer> troubledItems = new HashMap<>();
 
     SimulatedMarket(long seed) {
         random = new Random(seed);
+        networks = new Random(seed);
         for (int i = 0; i < 20; i++) {
             plant(Kind.values()[i % 3]);
         }
@@ -76,6 +91,30 @@ final class SimulatedMarket {
             Lot lot = new Lot(number);
             IntStream.range(troubledItems.getOrDefault(lot, 0), LOT_ITEMS).forEach(index -> live(lot, index));
         }
+        IntStream.range(0, SLANDERED_LOTS).forEach(i -> slander(freeLots(1).getFirst()));
+    }
+
+    /** The hostile source checks items of an honest lot with a foreign place, and the first of them twice a day with ever other places. */
+    private void slander(Lot lot) {
+        slandered.add(lot);
+        String home = Areas.country(lot.market());
+        int start = random.nextInt(DAYS - SLANDER_DAYS);
+        Item first = new Item(lot, 0, false, false, DAYS);
+        for (int index = 1; index <= SLANDERED_ITEMS; index++) {
+            scans.add(new Scan(
+                    new Item(lot, index, false, false, DAYS), start, ELSEWHERE.getFirst(), home, true, HOSTILE));
+        }
+        for (int i = 0; i < 2 * SLANDER_DAYS; i++) {
+            scans.add(new Scan(first, start + i / 2, ELSEWHERE.get(i % ELSEWHERE.size()), home, true, HOSTILE));
+        }
+    }
+
+    /** Half of a place's scans come through the few networks of its carriers. */
+    private Source network(String where) {
+        int number = networks.nextBoolean()
+                ? networks.nextInt(CARRIER_NETWORKS)
+                : networks.nextInt(CARRIER_NETWORKS, 0x1_0000);
+        return new Source(where + " " + number);
     }
 
     /** A trouble has the first items of its lots. Diverted goods come from one lot, or from two of one partner. */
@@ -140,7 +179,7 @@ final class SimulatedMarket {
             guessed = chance(0.6) ? other(VPN_EXITS, where) : foreign(where);
         }
         if (day < DAYS) {
-            scans.add(new Scan(item, day, chance(TYPED) ? where : "", Areas.country(guessed), honest));
+            scans.add(new Scan(item, day, chance(TYPED) ? where : "", Areas.country(guessed), honest, network(where)));
         }
     }
 

@@ -8,6 +8,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Addition;
 import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
@@ -79,11 +80,32 @@ class SimulatedQuarterIT {
                 .filter(alert -> market.troubles.stream()
                         .noneMatch(trouble -> shows(alert, trouble) || isOfItsGoods(alert, trouble)))
                 .toList();
-        long honest = market.scans.stream().filter(SimulatedMarket.Scan::honest).count();
+        long honest = market.scans.stream()
+                .filter(scan -> scan.honest() && !scan.source().equals(SimulatedMarket.HOSTILE))
+                .count();
+        List<Alert> slanders = databases.of(
+                brand.id(),
+                session -> new Alerts(session)
+                        .open(Sql.of(
+                                "a.lot IN (?)",
+                                market.slandered.stream()
+                                        .map(SimulatedMarket.Lot::ref)
+                                        .toList())));
         System.out.printf(
                 "quarter, seed %d: %d of %d honest checks warned; %d alerts without cause; %d of 20 troubles among the first 30 alerts%n",
                 seed, honestWarnings, honest, causeless.size(), 20 - missed.size());
 
+        System.out.printf(
+                "hostile source: %s%n",
+                slanders.stream()
+                        .collect(Collectors.groupingBy(
+                                alert -> alert.finding().kind() + " "
+                                        + alert.finding().strength(),
+                                TreeMap::new,
+                                Collectors.counting())));
+        assertThat(slanders)
+                .hasSizeGreaterThanOrEqualTo(market.slandered.size())
+                .noneMatch(alert -> alert.finding().strength() == Strength.STRONG);
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
         assertThat(causeless).hasSizeLessThanOrEqualTo(5 * MONTHS);
         assertThat(missed).hasSizeLessThanOrEqualTo(2);
@@ -161,7 +183,8 @@ class SimulatedQuarterIT {
                         facts.way()),
                 firstDay + scan.day(),
                 new Addition.Reader(scan.typed()),
-                scan.guessed());
+                scan.guessed(),
+                scan.source());
     }
 
     private ItemFacts facts(Session session, SimulatedMarket.Scan scan) {

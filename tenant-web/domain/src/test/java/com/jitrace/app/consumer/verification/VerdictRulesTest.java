@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.consumer.scananalysis.Voices;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -34,7 +35,8 @@ class VerdictRulesTest {
             History.NONE.sinceSale(),
             new Score(Map.of(Cause.READER, 60.0), Score.ZERO.day(), List.of(), 2, 0, Level.AMBER),
             CodeMark.NONE,
-            0);
+            0,
+            Voices.NONE);
     private static final long NOW = 1_790_000_000_000L;
 
     private String status = ItemState.RELEASED;
@@ -169,7 +171,7 @@ class VerdictRulesTest {
     void theHistoryFollowsTheLevelAndTheBrandsMark(
             Level level, int secondClaims, CodeMark mark, State state, String reason) {
         Score score = new Score(WORN.score().points(), Score.ZERO.day(), List.of(), 2, secondClaims, level);
-        history = new History(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0);
+        history = new History(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, Voices.NONE);
 
         assertThat(judge("FR-GES").state()).isEqualTo(state);
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
@@ -207,7 +209,7 @@ class VerdictRulesTest {
     }
 
     private static History checked(int times, CodeMark mark) {
-        return new History(times, List.of(), "2026-10", WORN.sinceSale(), Score.ZERO, mark, 0);
+        return new History(times, List.of(), "2026-10", WORN.sinceSale(), Score.ZERO, mark, 0, Voices.NONE);
     }
 
     private void heldIn(String territory) {

@@ -13,6 +13,7 @@ import com.jitrace.app.consumer.scananalysis.Addition;
 import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
@@ -126,7 +127,8 @@ class MonthlyReportTest {
                 new CheckedItem(BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemWay.UNKNOWN),
                 day.toEpochDay(),
                 addition,
-                "");
+                "",
+                Source.of("192.0.2.1"));
     }
 
     private static long raise(String subject) {

@@ -3,6 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.consumer.scananalysis.Addition;
 import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,7 +12,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,8 @@ class DemoMonth {
                             item(codes, DemoSilentPartner.FIRST_ITEM + 2 * i),
                             month.today() - i % 20,
                             new Addition.Reader(""),
-                            i < 25 ? "ES" : "PL"));
+                            i < 25 ? "ES" : "PL",
+                            month.nextSource()));
         }
         month.add(item(codes, REFILLED), 0, "DE-HH", 21);
         storing.store(
@@ -88,8 +89,14 @@ class DemoMonth {
         }
 
         void add(CheckedItem item, int daysAgo, String region, int times) {
-            checks.addAll(
-                    Collections.nCopies(times, new Check(item, today - daysAgo, new Addition.Reader(region), "")));
+            for (int i = 0; i < times; i++) {
+                checks.add(new Check(item, today - daysAgo, new Addition.Reader(region), "", nextSource()));
+            }
+        }
+
+        /** Each check comes from a network of its own. */
+        Source nextSource() {
+            return Source.of("2001:db8:" + Integer.toHexString(checks.size()) + "::1");
         }
     }
 }

@@ -2,6 +2,9 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.SimulatedTag;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -10,6 +13,7 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -72,6 +76,34 @@ class TagsIT {
         }
         assertThat(alerts()).contains("TAG", "WEAK", "used up: 1.", "highest counter of the tag is 2");
         assertThat(opened(tag.tap())).as("the true tag").isEqualTo("MATCH tag.fresh 3");
+    }
+
+    @Test
+    void oneNetworkThatReusesALinkForHoursTakesGreenFromNobodyElse() {
+        String saved = tag.tap();
+        opened(saved);
+        for (int hour = 0; hour < 3; hour++) {
+            APPLICATION.clock().move(Duration.ofHours(1));
+            opened(saved);
+        }
+
+        APPLICATION.certify();
+        APPLICATION.the(Projector.class).round();
+
+        assertThat(alerts()).contains("WEAK");
+        assertThat(opened(tag.tap())).isEqualTo("MATCH tag.fresh 2");
+
+        for (String address : List.of("192.0.2.1", "198.51.100.1")) {
+            APPLICATION.clock().move(Duration.ofHours(1));
+            APPLICATION
+                    .the(Verifying.class)
+                    .redeemTap(
+                            wine.code(0),
+                            saved.replaceFirst(".*[?&]e=(\\w+).*", "$1"),
+                            saved.replaceFirst(".*[?&]c=(\\w+).*", "$1"),
+                            new Visit(address, "Mozilla/5.0", true));
+        }
+        assertThat(alerts()).as("after two other networks").contains("MEDIUM", "used up: 3.");
     }
 
     @Test

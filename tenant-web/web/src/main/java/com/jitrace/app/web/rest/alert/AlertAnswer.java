@@ -69,7 +69,7 @@ public record AlertAnswer(
                 finding.reasons().stream()
                         .map(reason -> new AlertReason(reason.id(), reason.argument(), words.reason(reason)))
                         .toList(),
-                finding.partner(),
+                alert.partner(),
                 alert.partnerName(),
                 goods.productId(),
                 goods.lot(),

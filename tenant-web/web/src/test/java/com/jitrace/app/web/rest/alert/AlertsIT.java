@@ -130,7 +130,7 @@ class AlertsIT {
                                 .in(GUANGDONG))
                 .expect(200);
         assertThat(only("NOT_ARRIVED", SOUTH).getInt("items")).isEqualTo(6);
-        check(bottles, 0, "");
+        IntStream.range(0, 2).forEach(buyer -> check(bottles, 0, ""));
         assertThat(only("MISSING_GOODS_CHECKED", SOUTH).getString("strength")).isEqualTo("STRONG");
 
         SOUTH.distributor.record("receipts", bottles.all().in(GUANGDONG));

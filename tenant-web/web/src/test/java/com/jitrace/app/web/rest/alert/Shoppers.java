@@ -21,7 +21,7 @@ final class Shoppers {
     static void scan(Batch batch, int first, int last, String guessed) {
         for (int index = first; index <= last; index++) {
             Visit phone = new Visit(
-                    "2001:db8:f000:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1",
+                    "2001:db8:" + Integer.toHexString(0xf000 + SUBNETS.incrementAndGet()) + "::1",
                     "Mozilla/5.0 (phone)",
                     true);
             APPLICATION

@@ -274,7 +274,7 @@ class SilentPartnersIT {
                                 new ProblemReport.Subject("", jars.code(0), "OPEN"), "look-alike.example", answered))
                         .isTrue());
         assertThat(alerts()).extracting(alert -> alert.getInt("times")).containsExactly(2, 1);
-        assertThat(Shoppers.read(jars, 0, "ES-MD").label()).isEqualTo("Open question");
+        assertThat(Shoppers.read(jars, 0, "ES-MD").colour()).isEqualTo("green");
     }
 
     @Test

@@ -163,10 +163,10 @@ class CasesIT {
     }
 
     @Test
-    void aReportNamesThePartnerAndIsFilteredAttachedAndClosed() {
+    void aReportIsFilteredAttachedAndClosed() {
         Batch bottles = atWest(1);
         String path = reported(bottles);
-        assertThat(BRAND.user.read(path).getString("what")).contains(WEST.organisation.name());
+        assertThat(BRAND.user.read(path).getString("what")).contains("with a partner");
 
         String filter = "reports?kind=UNAUTHORISED_SELLER&q=cheap&product=" + product;
         JsonObject report = only(BRAND.user.list(filter + "&status=NEW"));

@@ -92,9 +92,9 @@ class ChannelsIT {
     }
 
     @Test
-    void theRankingCountsAnItemAtTwoPlacesOnce() {
+    void theRankingCountsAnItemAtTwoPlacesOnceAndNoPartnerOnOneSourcesWord() {
         assertThat(rows("partners", "party outside outsideGuessed placedItems topPlaces"))
-                .containsExactly(party(WEST) + " 4 1 5 [CN-GD,CN-BJ]", party(SOUTH) + " 1 0 1 [CN-BJ]");
+                .containsExactly(party(WEST) + " 4 1 5 [CN-GD,CN-BJ]");
     }
 
     @Test
