@@ -26,7 +26,7 @@ public class IssuingReceiptCodes {
 
     private final UnitOfWork unitOfWork;
     private final OwnableItems items;
-    private final OwnerRelay relay;
+    private final ReceiptCodeService receiptCodes;
     private final Organisations organisations;
     private final BaseUrl base;
     private final CodeLookup codeLookup;
@@ -35,14 +35,14 @@ public class IssuingReceiptCodes {
     IssuingReceiptCodes(
             UnitOfWork unitOfWork,
             OwnableItems items,
-            OwnerRelay relay,
+            ReceiptCodeService receiptCodes,
             Organisations organisations,
             BaseUrl base,
             CodeLookup codeLookup) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
-        this.relay = relay;
+        this.receiptCodes = receiptCodes;
         this.organisations = organisations;
         this.base = base;
     }
@@ -74,7 +74,9 @@ public class IssuingReceiptCodes {
     /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
     private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
         if (!item.hadForeignReturn()
-                || relay.read(item, session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
+                || unitOfWork.inDatabaseOf(
+                        item.issued().brand(),
+                        session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
             return Optional.empty();
         }
         return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
@@ -88,10 +90,8 @@ public class IssuingReceiptCodes {
         }
         String secret = unitOfWork.newId();
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
-        return relay.alone(item, session -> {
-            new ClaimRights(session, item).keepReceipt(secret, expires.toEpochMilli());
-            return OwnerAnswer.of(new ReceiptCode(
-                    new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
-        });
+        receiptCodes.keep(item, secret, expires, unitOfWork.user());
+        return OwnerAnswer.of(new ReceiptCode(
+                new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.grantor.Grantor;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -17,14 +17,20 @@ public class CodeLink {
     private long createdAt;
     private long expiresAt;
     private long usedAt;
+    private String accountId;
+    private int generation;
+    private String keyLine;
 
     @SuppressWarnings("NullAway.Init")
     protected CodeLink() {}
 
-    CodeLink(String tokenHash, String jobId, SignedIn who, long now, long expiresAt) {
+    CodeLink(String tokenHash, String jobId, Grantor maker, long now, long expiresAt) {
         this.tokenHash = tokenHash;
         this.jobId = jobId;
-        this.createdBy = who.accountId();
+        this.createdBy = maker.accountId();
+        this.accountId = maker.accountId();
+        this.generation = maker.generation();
+        this.keyLine = maker.keyLine();
         this.createdAt = now;
         this.expiresAt = expiresAt;
     }
@@ -39,6 +45,10 @@ public class CodeLink {
 
     long createdAt() {
         return createdAt;
+    }
+
+    Grantor maker() {
+        return new Grantor(accountId, generation, keyLine);
     }
 
     boolean worksAt(long time) {

@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.Grantors;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Lets users of the brand download exported codes. Each download needs a link that works once and for a short time, and is recorded. */
@@ -41,6 +44,7 @@ public class FetchingCodeExports {
     public static final int ROWS_MAX = 200;
 
     private static final int TOKEN_BYTES = 32;
+    private static final Set<Role> LINK_MAKERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
 
     public sealed interface Linking permits Linked, TooMany, NoExport {}
 
@@ -61,10 +65,12 @@ public class FetchingCodeExports {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final Jobs jobs;
+    private final Grantors grantors;
     private final RandomGenerator random;
 
     @Inject
-    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, RandomGenerator random) {
+    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, Grantors grantors, RandomGenerator random) {
+        this.grantors = grantors;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.jobs = jobs;
@@ -84,6 +90,7 @@ public class FetchingCodeExports {
             return new NoExport();
         }
         SignedIn who = unitOfWork.user();
+        Grantor maker = grantors.ofLink(who);
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
@@ -96,19 +103,19 @@ public class FetchingCodeExports {
                 return new TooMany();
             }
             long expiresAt = unitOfWork.now() + LINK_VALID.toMillis();
-            session.persist(new CodeLink(hash(token), job, who, unitOfWork.now(), expiresAt));
+            session.persist(new CodeLink(hash(token), job, maker, unitOfWork.now(), expiresAt));
             return new Linked(token, expiresAt);
         });
     }
 
-    /** The file of a link, which cannot be used again; empty when the link was used, has expired or does not exist. */
+    /** The file of a link, which cannot be used again; empty when the link was used, has expired, has ended with its account or does not exist. */
     public Optional<Jobs.Readable> fetch(String token) {
         SignedIn who = unitOfWork.user();
         String hash = hash(token);
-        Optional<String> job = unitOfWork.inDatabaseOf(
-                who.organisation(),
-                session ->
-                        Optional.ofNullable(session.find(CodeLink.class, hash)).map(CodeLink::jobId));
+        Optional<String> job = unitOfWork
+                .inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(CodeLink.class, hash)))
+                .filter(link -> grantors.holdsLink(link.maker(), LINK_MAKERS))
+                .map(CodeLink::jobId);
         Optional<Jobs.Readable> file = job.flatMap(this::fileOf);
         return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), session -> {
             CodeLink link = session.find(CodeLink.class, hash, LockModeType.PESSIMISTIC_WRITE);

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lets the sender, the receiver or the brand put shipments into a transport, and say who carries it. */
+/** Lets the sender, the receiver or the brand put shipments into a transport, and say who carries it. Only its opener and the brand can weaken its watch, and the brand's security log has each such change. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ArrangingTransports {
@@ -30,10 +32,17 @@ public class ArrangingTransports {
     private final OpenShipments shipments;
     private final Partners partners;
     private final Events events;
+    private final SecurityLog log;
 
     @Inject
     ArrangingTransports(
-            UnitOfWork unitOfWork, TransportAccess access, OpenShipments shipments, Partners partners, Events events) {
+            UnitOfWork unitOfWork,
+            TransportAccess access,
+            OpenShipments shipments,
+            Partners partners,
+            Events events,
+            SecurityLog log) {
+        this.log = log;
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.shipments = shipments;
@@ -64,8 +73,8 @@ public class ArrangingTransports {
                         .filter(chosen)
                         .collect(Collectors.groupingBy(one -> one.sender() + one.receiver()))
                         .values()
-                        .forEach(together ->
-                                store(together, found.lastLeaf(), forwarding).ifPresent(ids::add));
+                        .forEach(together -> store(party, together, found.lastLeaf(), forwarding)
+                                .ifPresent(ids::add));
             }
             return ids.isEmpty()
                     ? refused("shipments", "transport.no-shipment")
@@ -73,16 +82,23 @@ public class ArrangingTransports {
         });
     }
 
-    private Optional<String> store(List<OpenShipment> together, long lastLeaf, Forwarding forwarding) {
+    private Optional<String> store(Party opener, List<OpenShipment> together, long lastLeaf, Forwarding forwarding) {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
         access.announce(id, brand, forwarding.partner());
         return unitOfWork.inDatabaseOf(brand, session -> {
             TransportRows rows = new TransportRows(session);
-            if (!rows.insert(id, together, lastLeaf, unitOfWork.now())) {
+            if (!rows.insert(id, together, opener.id(), lastLeaf, unitOfWork.now())) {
                 return Optional.empty();
             }
             rows.setForwarding(id, forwarding);
+            // of a new transport, only the higher speed is logged
+            changes(
+                            id,
+                            new Forwarding(forwarding.partner(), forwarding.name(), forwarding.trackingNumber(), false),
+                            forwarding)
+                    .forEach(change -> log.recordAtBrand(
+                            session, brand, unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
             events.publish(session, new TransportChanged(id, 0));
             return Optional.of(id);
         });
@@ -93,20 +109,66 @@ public class ArrangingTransports {
         return arranged(id)
                 .map(found -> found.transport().endsAt() <= unitOfWork.now()
                         ? refused("", "transport.ended")
-                        : withChecked(typed, Optional.of(found.transport()), forwarding -> {
-                            access.announce(found.transport().id(), found.brand(), forwarding.partner());
-                            return unitOfWork.inDatabaseOf(found.brand(), session -> {
-                                new TransportRows(session).setForwarding(id, forwarding);
-                                return new ListOutcome.Stored(List.of(id), 0, 1, List.of());
-                            });
-                        }));
+                        : withChecked(typed, Optional.of(found.transport()), forwarding -> change(found, forwarding)));
+    }
+
+    private ListOutcome change(VisibleTransport found, Forwarding wanted) {
+        String id = found.transport().id();
+        requireRight(found, found.transport(), wanted);
+        access.announce(id, found.brand(), wanted.partner());
+        return unitOfWork.inDatabaseOf(found.brand(), session -> {
+            TransportRows rows = new TransportRows(session);
+            Transport before = rows.lock(id).orElseThrow();
+            // the opener may have changed it meanwhile
+            requireRight(found, before, wanted);
+            rows.setForwarding(id, wanted);
+            changes(id, before.forwarding(), wanted)
+                    .forEach(change -> log.recordAtBrand(
+                            session, found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
+            return new ListOutcome.Stored(List.of(id), 0, 1, List.of());
+        });
+    }
+
+    private static void requireRight(VisibleTransport found, Transport present, Forwarding wanted) {
+        boolean keepsWatch = present.byAir() == wanted.byAir()
+                && present.trackingNumber().equals(wanted.trackingNumber())
+                && (present.forwarder().isEmpty() || present.forwarder().equals(wanted.partner()));
+        if (!keepsWatch && !found.ownsWatch()) {
+            throw new NotAllowed("only its opener or brand changes the watch of a transport");
+        }
+    }
+
+    /** The subjects of the entries for the security log. */
+    private static List<String> changes(String id, Forwarding before, Forwarding after) {
+        return Stream.of(
+                        difference("byAir", String.valueOf(before.byAir()), String.valueOf(after.byAir())),
+                        difference("trackingNumber", before.trackingNumber(), after.trackingNumber()),
+                        difference("forwarder", before.name(), after.name()))
+                .flatMap(Optional::stream)
+                .map(change -> id + " " + change)
+                .toList();
+    }
+
+    private static Optional<String> difference(String field, String before, String after) {
+        return before.equals(after)
+                ? Optional.empty()
+                : Optional.of(
+                        field + ": " + (before.isEmpty() ? "–" : before) + " → " + (after.isEmpty() ? "–" : after));
     }
 
     /** For a receiver that records no receipt. False when this organisation has no such transport. */
     public boolean end(String id) {
-        return arranged(id)
-                .map(found -> unitOfWork.inDatabaseOf(found.brand(), session -> {
-                    new TransportRows(session).end(id, unitOfWork.now());
+        Optional<VisibleTransport> visible = access.find(id);
+        if (visible.filter(found -> !found.ownsWatch()).isPresent()) {
+            throw new NotAllowed("only its opener or brand ends a transport");
+        }
+        return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), session -> {
+                    TransportRows rows = new TransportRows(session);
+                    if (rows.lock(id).orElseThrow().endsAt() > unitOfWork.now()) {
+                        rows.end(id, unitOfWork.now());
+                        log.recordAtBrand(
+                                session, found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_ENDED, id);
+                    }
                     return true;
                 }))
                 .orElse(false);

@@ -2,9 +2,11 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -58,19 +60,34 @@ public class DriverLinks {
         return access.find(id)
                 .filter(found -> found.transport().endsAt() > unitOfWork.now())
                 .map(found -> {
+                    if (wouldSilenceAnother(found)) {
+                        throw new NotAllowed("only its opener, brand or forwarder replaces the link of another party");
+                    }
+                    Grantor maker = access.linkMaker();
                     String token = found.transport().id() + found.party() + Secrets.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
                     return unitOfWork.inDatabaseOf(found.brand(), session -> {
                         new TransportRows(session)
                                 .set(
                                         id,
-                                        "token_hash = ?, link_party = ?, link_until = ?",
+                                        "token_hash = ?, link_party = ?, link_until = ?, ?",
                                         Secrets.sha256(token),
                                         found.party(),
-                                        until);
+                                        until,
+                                        maker.assignments());
                         return new DriverLink(new SecretText(base.value() + "/m/#drive/" + token), until);
                     });
                 });
+    }
+
+    /** Whether a new link would end the working link of a party whose watch this one may not weaken. */
+    public boolean wouldSilenceAnother(VisibleTransport found) {
+        String present = found.transport().linkParty();
+        return !found.ownsWatch()
+                && !found.asForwarder()
+                && !present.equals(found.party())
+                && access.hasLink(found.brand(), found.transport().id())
+                && partnerships.states(List.of(present)).apply(present) != PartnershipState.ENDED;
     }
 
     /** Empty for a link that is unknown or has ended. */
@@ -89,6 +106,7 @@ public class DriverLinks {
                 now - Transport.LATE_POINTS_WITHIN.toMillis());
         return access.brandOf(parts.group(1))
                 .filter(brand -> partnerships.states(List.of(party)).apply(party) != PartnershipState.ENDED)
+                .filter(brand -> access.hasLink(brand, parts.group(1)))
                 .flatMap(brand -> unitOfWork.inDatabaseOf(
                         brand,
                         session -> new TransportRows(session)

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param receivedIn the region of the first receipt
  * @param jumpKm the longest jump between two waypoints
  * @param receiptKm how far the goods were from the region of their receipt, if that was too far
+ * @param openedBy the party that opened it; "" if an earlier release stored it
  */
 public record Transport(
         String id,
@@ -42,7 +43,8 @@ public record Transport(
         int jumpKm,
         int receiptKm,
         String linkParty,
-        long linkUntil) {
+        long linkUntil,
+        String openedBy) {
     /** Long enough for a ship. */
     static final Duration OPEN_MAX = Duration.ofDays(90);
 
@@ -92,6 +94,10 @@ public record Transport(
 
     public static String page(String id) {
         return "/console/transports.xhtml?transport=" + id;
+    }
+
+    Forwarding forwarding() {
+        return new Forwarding(forwarder, forwarderName, trackingNumber, byAir);
     }
 
     double speedKmhMax() {

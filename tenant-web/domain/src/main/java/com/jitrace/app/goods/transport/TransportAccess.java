@@ -2,6 +2,9 @@ package com.jitrace.app.goods.transport;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.Grantors;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.Partnerships;
@@ -14,20 +17,25 @@ import jakarta.inject.Inject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds transports for their sender, receiver, brand and forwarder, as long as the partnership lasts. Call it outside transactions. */
 @ApplicationScoped
 public class TransportAccess {
     private static final int BRANDS_CACHED_MAX = 20_000;
+    private static final Set<Role> LINK_MAKERS =
+            Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
 
     private final Cache<String, OrganisationId> brands =
             Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
     private final UnitOfWork unitOfWork;
     private final Partnerships partnerships;
+    private final Grantors grantors;
 
     @Inject
-    TransportAccess(UnitOfWork unitOfWork, Partnerships partnerships) {
+    TransportAccess(UnitOfWork unitOfWork, Partnerships partnerships, Grantors grantors) {
+        this.grantors = grantors;
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
     }
@@ -118,8 +126,8 @@ public class TransportAccess {
                                 .where(Sql.of("? ORDER BY created_at DESC, id DESC LIMIT ?", visible, rowsMax)))
                 .stream()
                 .map(one -> isBrand || party.equals(one.sender()) || party.equals(one.receiver())
-                        ? new VisibleTransport(brand, one, party, false)
-                        : new VisibleTransport(brand, one, one.forwarder(), true));
+                        ? new VisibleTransport(brand, one, party, false, isBrand)
+                        : new VisibleTransport(brand, one, one.forwarder(), true, false));
     }
 
     /** Where the transport is stored; this checks no right. */
@@ -133,6 +141,19 @@ public class TransportAccess {
                                 .first(session, row -> new OrganisationId(row.getString(1)))));
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
+    }
+
+    /** The signed-in account, as a driver's link stores it. */
+    Grantor linkMaker() {
+        return grantors.ofLink(unitOfWork.user());
+    }
+
+    /** Whether the transport has a driver's link that has not expired, and whose account still has the right to make one. */
+    boolean hasLink(OrganisationId brand, String id) {
+        return unitOfWork
+                .readDatabaseOf(brand, session -> new TransportRows(session).linkMaker(id, unitOfWork.now()))
+                .filter(maker -> grantors.holdsLink(maker, LINK_MAKERS))
+                .isPresent();
     }
 
     /** Lets a transport be found by its id, and by this forwarder. */

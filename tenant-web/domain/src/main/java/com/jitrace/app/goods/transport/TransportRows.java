@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Collection;
 import java.util.Collections;
@@ -60,7 +61,7 @@ public record TransportRows(Session session) {
     }
 
     /** False if another transport has taken one of the shipments meanwhile. */
-    boolean insert(String id, List<OpenShipment> shipments, long sinceLeaf, long now) {
+    boolean insert(String id, List<OpenShipment> shipments, String openedBy, long sinceLeaf, long now) {
         OpenShipment first = Collections.min(shipments, Comparator.comparingLong(OpenShipment::shippedAt));
         if (!Sql.of(
                         "SELECT ref FROM transport_item WHERE leaf_index IN (?) FOR UPDATE",
@@ -70,7 +71,7 @@ public record TransportRows(Session session) {
             return false;
         }
         Sql.of(
-                        "INSERT INTO transport (id, sender, sender_name, receiver, receiver_name, items, shipped_at, since_leaf, created_at, ends_at) VALUES (?)",
+                        "INSERT INTO transport (id, sender, sender_name, receiver, receiver_name, items, shipped_at, since_leaf, created_at, ends_at, opened_by) VALUES (?)",
                         List.of(
                                 id,
                                 first.sender(),
@@ -81,7 +82,8 @@ public record TransportRows(Session session) {
                                 first.shippedAt(),
                                 sinceLeaf,
                                 now,
-                                now + Transport.OPEN_MAX.toMillis()))
+                                now + Transport.OPEN_MAX.toMillis(),
+                                openedBy))
                 .execute(session);
         Sql.insert(
                 session,
@@ -110,6 +112,12 @@ public record TransportRows(Session session) {
     /** Its last points are committed at once. */
     void end(String id, long now) {
         set(id, "ends_at = LEAST(ends_at, ?), seal_due = LEAST(seal_due, ?)", now, now);
+    }
+
+    /** Empty without a link that lasts beyond this time. */
+    Optional<Grantor> linkMaker(String id, long now) {
+        return Sql.of("SELECT " + Grantor.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?", id, now)
+                .first(session, Grantor::read);
     }
 
     public void endAllLinks() {

@@ -77,7 +77,7 @@ public class Account {
         sponsoredAt = at;
     }
 
-    /** Ends the lasting access that it has given: providers, webhooks, routes and passport grants. */
+    /** Ends the lasting access that it has given: providers, webhooks, routes, passport grants and links. */
     void endGrants() {
         generation++;
     }

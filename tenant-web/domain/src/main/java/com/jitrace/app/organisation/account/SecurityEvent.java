@@ -72,6 +72,8 @@ public class SecurityEvent {
         CODE_MARKED,
         GOODS_MARKED,
         DELIVERY_CONFIRMED,
+        TRANSPORT_CHANGED,
+        TRANSPORT_ENDED,
         GATE_OPENED,
         GATE_CLOSED,
         WARNING_CLEARED,

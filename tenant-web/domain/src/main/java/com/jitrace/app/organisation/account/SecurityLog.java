@@ -89,6 +89,16 @@ public class SecurityLog {
         append(session, new SecurityEvent(kind, INSTALLATION, partner, subject, ""));
     }
 
+    /** The same for what a user of the brand, or of one of its partners, did in the brand's database. */
+    public void recordAtBrand(
+            Session session, OrganisationId brand, SignedIn who, SecurityEvent.Kind kind, String subject) {
+        if (who.organisation().equals(brand)) {
+            record(session, who, kind, subject);
+        } else {
+            recordOfPartner(session, who.organisationName(), kind, subject);
+        }
+    }
+
     /** Only notes it: even work on another thread slows the answer enough to tell that the name exists. */
     void recordRefusalLater(Account account) {
         SecurityEvent entry = entry(SecurityEvent.Kind.SIGN_IN_REFUSED, account.id(), account.displayName(), "");

@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.grantor;
 
 import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -9,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a grantor at each use of an access, so that its end needs no write to a second database. Call it outside transactions. */
 @ApplicationScoped
@@ -41,6 +43,29 @@ public class Grantors {
     /** The same for a user who is known to be an administrator. */
     public Grantor required(SignedIn admin) {
         return of(admin).orElseThrow(() -> new NotAllowed("this account cannot give lasting access"));
+    }
+
+    /** The user and the key of this request, for a link that expires soon. So an account of single sign-on can make one too. */
+    public Grantor ofLink(SignedIn who) {
+        long generation =
+                databases.readControl(Sql.of("SELECT generation FROM account WHERE id = ?", who.accountId())::number);
+        return new Grantor(who.accountId(), (int) generation, Caller.current().keyLine());
+    }
+
+    /** Like {@link #holds}, and false too while the account has none of the roles that make such links. A link without an account lasts its term. */
+    public boolean holdsLink(Grantor grantor, Set<Role> roles) {
+        return grantor.isUnknown()
+                || databases.readControl(Sql.of(
+                                "? AND a.disabled_at = 0 AND (?)",
+                                counting(grantor),
+                                Sql.joined(
+                                        " OR ",
+                                        roles.stream()
+                                                .sorted()
+                                                .map(role -> Sql.of(
+                                                        "FIND_IN_SET(?, REPLACE(a.roles, ' ', ','))", role.name()))
+                                                .toList()))::number)
+                        > 0;
     }
 
     /** False for good once the account was disabled, reset or demoted, or the key revoked. */

@@ -1,7 +1,7 @@
 /**
- * Ties lasting access to the administrator and the API key that gave it, so that it ends with them.
+ * Ties lasting access and links to the account and the API key that gave it, so that it ends with them.
  *
- * <p>account → <b>grantor</b> → provider, webhook, route, passport grant
+ * <p>account → <b>grantor</b> → provider, webhook, route, passport grant, link
  */
 @NullMarked
 package com.jitrace.app.organisation.grantor;

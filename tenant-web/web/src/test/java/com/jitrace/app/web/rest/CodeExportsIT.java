@@ -2,6 +2,8 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -65,6 +67,21 @@ class CodeExportsIT {
         assertThat(BRAND.admin.list("people/security-log"))
                 .extracting(event -> event.getString("kind") + " " + event.getString("subject"))
                 .contains("EXPORT " + result.getString("name"));
+    }
+
+    @Test
+    void aLinkEndsWhenItsAccountIsDisabled() {
+        SignedIn leaver = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        String job = BRAND.approve(ask(BRAND.admin, WINE.items(20, 21).and("format", "csv")));
+        String link = ApiClient.of(leaver)
+                .post("exports/" + job + "/links", Body.EMPTY)
+                .expect(201)
+                .object()
+                .getString("href");
+        BRAND.admin.send("POST", "people/" + leaver.accountId() + "/disablings").expect(204);
+
+        BRAND.admin.get(link).expect(404);
+        BRAND.admin.get(link(job)).expect(200);
     }
 
     @Test

@@ -114,6 +114,9 @@ public class TransportForm {
     }
 
     public @Nullable String makeLink() throws WriterException {
+        if (page.chosen().stream().anyMatch(way -> links.wouldSilenceAnother(way.seen()))) {
+            return shell.refuse(shell.say("transport.link-of-another"));
+        }
         Optional<String> url =
                 links.create(here.text("transport")).map(link -> link.url().reveal());
         if (url.isEmpty()) {

@@ -84,7 +84,12 @@ public class TransportsPage {
     }
 
     public boolean isChangeable() {
-        return isOnTheWay() && !chosen().getFirst().seen().asForwarder();
+        return isOnTheWay() && chosen().getFirst().seen().mayChangeForwarder();
+    }
+
+    /** Whether the chosen transport is another party's watch. */
+    public boolean isWatched() {
+        return chosen().stream().anyMatch(way -> !way.seen().ownsWatch());
     }
 
     public String state(Transport transport) {

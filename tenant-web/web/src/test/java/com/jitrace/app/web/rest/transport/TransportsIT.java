@@ -5,12 +5,15 @@ import static com.jitrace.app.web.rest.transport.TestTransport.drive;
 import static com.jitrace.app.web.rest.transport.TestTransport.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
@@ -74,7 +77,7 @@ class TransportsIT {
                         .faults())
                 .containsExactly("transport.no-shipment");
 
-        RECEIVER.post(transport.path(), Body.of("forwarderName", "Parcel post")).expect(200);
+        SENDER.post(transport.path(), Body.of("forwarderName", "Parcel post")).expect(200);
 
         assertThat(drive(link).problem(422)).isEqualTo("LINK_ENDED");
         for (ApiClient stranger : List.of(FORWARDER.distributor, TestBrand.shared().admin)) {
@@ -240,6 +243,89 @@ class TransportsIT {
 
         assertThat(drive(link).problem(422)).isEqualTo("LINK_ENDED");
         former.distributor.get(transport.path()).expect(404);
+    }
+
+    @Test
+    void aLinkEndsForGoodWhenItsAccountIsDisabled() {
+        SignedIn dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        String link = transport.link(ApiClient.of(dispatcher));
+        drive(link).expect(200);
+
+        for (String change : List.of("/disablings", "/enablings")) {
+            SENDER.send("POST", "people/" + dispatcher.accountId() + change).expect(204);
+            assertThat(drive(link, point(52.6, 9.8, 1)).problem(422)).isEqualTo("LINK_ENDED");
+        }
+        drive(transport.link(RECEIVER)).expect(200);
+    }
+
+    @Test
+    void aLinkEndsWithTheRoleThatMadeIt() {
+        SignedIn dispatcher = BRAND.organisation.anotherPerson(Role.BRAND_USER);
+        String link = transport.link(ApiClient.of(dispatcher));
+        SENDER.post("people/" + dispatcher.accountId() + "/roles", Body.of("roles", List.of("CLERK")))
+                .expect(204);
+
+        assertThat(drive(link).problem(422)).isEqualTo("LINK_ENDED");
+    }
+
+    @Test
+    void theWatchedPartyDoesNotWeakenTheWatch() {
+        String link = transport.link(FORWARDER.distributor);
+
+        assertThat(List.of(
+                        RECEIVER.post(transport.path(), Body.of("byAir", true)),
+                        RECEIVER.post(transport.path(), Body.of("trackingNumber", "TR-2")),
+                        RECEIVER.post(transport.path(), Body.of("forwarderName", "Parcel post")),
+                        RECEIVER.send("POST", transport.path() + "/links"),
+                        RECEIVER.send("POST", transport.path() + "/endings")))
+                .map(Reply::status)
+                .containsOnly(403);
+        drive(link, point(52.6, 9.8, 1)).expect(200);
+
+        SENDER.post(transport.path(), Body.of("forwarderName", "Parcel post")).expect(200);
+        RECEIVER.post(transport.path(), Body.of("forwarderName", "Courier")).expect(200);
+    }
+
+    @Test
+    void theOpenerAndTheBrandChangeAWatchAndTheBrandsLogHasIt() {
+        Batch goods = BRAND.released(BRAND.product("Gearbox"), 1);
+        BRAND.partner().expects(goods.all().and("advice", Body.of("despatch", goods.ref())));
+        String id = RECEIVER.post("transports", Body.of("despatch", goods.ref()).and("byAir", true))
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
+
+        SENDER.post("transports/" + id, Body.of("byAir", false)).expect(200);
+        RECEIVER.post("transports/" + id, Body.of("trackingNumber", "TR-9")).expect(200);
+        for (int twice = 0; twice < 2; twice++) {
+            RECEIVER.send("POST", "transports/" + id + "/endings").expect(204);
+        }
+
+        String partner = BRAND.partner().organisation.name();
+        String admin = BRAND.organisation.person(Role.BRAND_ADMIN).displayName();
+        assertThat(SENDER.list("people/security-log").reversed())
+                .filteredOn(entry -> entry.getString("subject").startsWith(id))
+                .map(entry -> String.join(" ", entry.getString("who"), entry.getString("kind"))
+                        + entry.getString("subject").substring(id.length()))
+                .containsExactly(
+                        partner + " TRANSPORT_CHANGED byAir: false → true",
+                        admin + " TRANSPORT_CHANGED byAir: true → false",
+                        partner + " TRANSPORT_CHANGED trackingNumber: – → TR-9",
+                        partner + " TRANSPORT_ENDED");
+    }
+
+    @Test
+    void aTransportAndALinkOfAnEarlierReleaseKeepWorking() {
+        String link = transport.link(SENDER);
+        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
+            Sql.of("UPDATE transport SET opened_by = DEFAULT, account_id = DEFAULT WHERE id = ?", transport.id())
+                    .execute(session);
+            return true;
+        });
+
+        drive(link, point(52.6, 9.8, 1)).expect(200);
+        RECEIVER.send("POST", transport.path() + "/endings").expect(204);
     }
 
     private List<String> warnings() {
