@@ -87,7 +87,7 @@ class SimulatedQuarterIT {
                 brand.id(),
                 session -> new Alerts(session)
                         .open(Sql.of(
-                                "a.lot IN (?)",
+                                "IF(a.lot = '', a.ref, a.lot) IN (?)",
                                 market.slandered.stream()
                                         .map(SimulatedMarket.Lot::ref)
                                         .toList())));
