@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -142,7 +143,7 @@ public class Admission {
     public Optional<Proposals.Stands> admitPartner(OrganisationId brand, OrganisationId partner) {
         Organisation tenant = known(brand, Organisation.Kind.BRAND);
         Organisation organisation = known(partner, Organisation.Kind.PARTNER, Organisation.Kind.BRAND);
-        if (organisations.findParty(partner, brand).isPresent()) {
+        if (organisations.findParty(partner, brand, PartyScope.ANY).isPresent()) {
             return Optional.empty();
         }
         foundOperator(unitOfWork.user().organisationName());

@@ -128,7 +128,7 @@ public class Applying {
 
     /** False for a brand, and while the operators sign for it. */
     boolean canBecomeBrand(OrganisationId partner) {
-        return organisations.findParty(partner, partner).isEmpty()
+        return organisations.ownParty(partner).isEmpty()
                 && databases.control(Sql.of(
                                 "SELECT COUNT(*) FROM application WHERE state = 'PROPOSED' AND partner_id = ?",
                                 partner.value())::number)

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -110,7 +111,7 @@ public class PartnerRequests {
 
     /** Whether it has no party for the brand, and the operators are not signing for one. */
     public boolean isAdmissible(OrganisationId brand, OrganisationId partner) {
-        return organisations.findParty(partner, brand).isEmpty()
+        return organisations.findParty(partner, brand, PartyScope.ANY).isEmpty()
                 && unitOfWork.inControlDatabase(session -> Applications.request(session, brand.value(), partner.value())
                         .filter(request -> request.state() != PartnerRequest.State.OPEN)
                         .isEmpty());

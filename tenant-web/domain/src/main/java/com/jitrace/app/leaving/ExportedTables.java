@@ -19,6 +19,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRows;
@@ -60,6 +61,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     HiddenCodeRanges.EXPORTED_TABLES,
                     Alerts.EXPORTED_TABLES,
                     SupplyRows.EXPORTED_TABLES,
+                    SupplyConsent.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
                     AdoptedSerials.EXPORTED_TABLES,
                     HandlingOpenEvents.EXPORTED_TABLES,

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class TestOrganisation {
     public String party(TestOrganisation brand) {
         return application
                 .the(Organisations.class)
-                .findParty(id, brand.id)
+                .findParty(id, brand.id, PartyScope.ANY)
                 .orElseThrow()
                 .id();
     }

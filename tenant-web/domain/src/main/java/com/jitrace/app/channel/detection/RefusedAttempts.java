@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -66,7 +67,7 @@ class RefusedAttempts implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         AttemptRefused attempt = event.as(AttemptRefused.class);
-        for (Party party : organisations.parties(organisation)) {
+        for (Party party : organisations.parties(organisation, PartyScope.ACTIVE_OR_FORMER)) {
             if (!party.tenant().equals(organisation)) {
                 databases.of(party.tenant(), session -> {
                     Pieces goods = ownGoods(session, attempt);

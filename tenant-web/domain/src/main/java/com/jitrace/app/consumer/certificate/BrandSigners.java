@@ -47,7 +47,7 @@ public class BrandSigners {
     }
 
     private byte[] seed(OrganisationId brand) {
-        String party = organisations.findParty(brand, brand).orElseThrow().id();
+        String party = organisations.ownParty(brand).orElseThrow().id();
         return databases.of(brand, session -> keyring.seed(session, brand, session.find(PartyKey.class, party)));
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,7 +67,7 @@ public class IssuingReceiptCodes {
                 .filter(sale -> item.now() <= sale.blockTime() + AFTER_SALE_MAX.toMillis())
                 .flatMap(sale -> organisations
                         .findParty(
-                                unitOfWork.user().organisation(), item.issued().brand())
+                                unitOfWork.user().organisation(), item.issued().brand(), PartyScope.ACTIVE_OR_OFFERED)
                         .filter(party -> party.id().equals(sale.author())))
                 .isPresent();
     }

@@ -51,10 +51,7 @@ public class OwnableItems {
                         item,
                         found.checked().orElseThrow(),
                         proving.chainId(),
-                        organisations
-                                .findParty(item.brand(), item.brand())
-                                .orElseThrow()
-                                .id()));
+                        organisations.ownParty(item.brand()).orElseThrow().id()));
     }
 
     /** The same once the brand's record has what is final for its partners, such as the sale of this item. */

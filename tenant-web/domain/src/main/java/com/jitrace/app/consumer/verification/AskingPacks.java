@@ -69,10 +69,7 @@ public class AskingPacks {
         IssuedItem item = verdict.item().orElseThrow();
         ContextQuery query = ContextQuery.of(
                 ContextQuery.Purpose.CONSUMER,
-                organisations
-                        .findParty(item.brand(), item.brand())
-                        .map(Party::id)
-                        .orElse(""),
+                organisations.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
         List<PackItem> items = databases
                 .read(

@@ -50,8 +50,7 @@ class VerdictReader {
 
     private Optional<ProvableVerdict> judge(OrganisationId issuer, Code code, Asked asked) {
         Optional<Organisation> brand = organisations.find(issuer);
-        String brandParty =
-                organisations.findParty(issuer, issuer).map(Party::id).orElse("");
+        String brandParty = organisations.ownParty(issuer).map(Party::id).orElse("");
         ProjectionProgress.Progress progress = factsReader.progressOf(issuer);
         Optional<Known> known = databases.read(
                 issuer,

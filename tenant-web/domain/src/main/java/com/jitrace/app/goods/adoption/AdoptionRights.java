@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -78,7 +79,7 @@ class AdoptionRights {
 
     /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
     Right of(String gtin) {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
                 .flatMap(party ->
                         catalogue.withGtin(party.tenant(), gtin).flatMap(product -> of(party, product)).stream())
                 .findFirst()

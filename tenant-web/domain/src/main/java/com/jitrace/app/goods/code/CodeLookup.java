@@ -64,7 +64,7 @@ public class CodeLookup {
      * well-formed code. Other texts are left out. Call it outside transactions. In answers, name the item by its {@link #label}: the code behind a
      * guessable serial opens a record that the serial does not.
      *
-     * <p>The label of a supplied item names its stand-in; for its maker only while that is on its way back.
+     * <p>The label of a supplied item names its stand-in; for its maker, and for the sender of a voided supply, only while that is on its way back.
      */
     public Map<String, Code> read(OrganisationId self, Collection<String> texts) {
         Map<String, LabelText> labels = new HashMap<>();
@@ -87,14 +87,26 @@ public class CodeLookup {
         Map<PrintedSerial, SerialIndex.AdoptedItem> found = serials.find(self, Set.copyOf(printed.values()));
         Map<String, Optional<KnownBatches.Batch>> byRef = new HashMap<>();
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
-                .filter(item -> !isOwn(self, issued.get(codes.get(text))) || serials.isComingTo(self, item))
+                .filter(item ->
+                        !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
                 .flatMap(item -> RevealingCodes.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
                 .ifPresent(code -> codes.put(text, code)));
         return codes;
     }
 
-    private static boolean isOwn(OrganisationId self, @Nullable IssuedItem item) {
-        return item != null && item.brand().equals(self);
+    /** Those of these texts that name no item for this organisation, because they fit several. Call it outside transactions. */
+    public Set<String> ambiguous(OrganisationId self, Collection<String> texts) {
+        Map<String, PrintedSerial> printed = new HashMap<>();
+        texts.forEach(text -> LabelText.printed(text).ifPresent(serial -> printed.put(text, serial)));
+        printed.values().retainAll(serials.ambiguous(self, Set.copyOf(printed.values())));
+        return printed.keySet();
+    }
+
+    private boolean meansOriginal(OrganisationId self, @Nullable IssuedItem original, SerialIndex.AdoptedItem standIn) {
+        return original != null
+                && (original.brand().equals(self)
+                        || (!standIn.brand().equals(self)
+                                && serials.isOfVoidedSupply(self, original.brand(), original.ref(), original.index())));
     }
 
     public Optional<Code> read(OrganisationId self, String text) {

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
@@ -49,7 +50,7 @@ public class RevealingCodes {
         TAP_CHECK,
         /** The parts that a gate expects, for a device without a network. */
         GATE_SNAPSHOT,
-        /** Items that were sold to a manufacturer, whose gate must know their labels. */
+        /** Items that were sold to a manufacturer, whose gate must know their labels. That is never a read of the brand's own. */
         SUPPLIED_ITEMS,
         /** Hashes for the tills' list; no code is shown. */
         RECALL_FILTER,
@@ -173,7 +174,7 @@ public class RevealingCodes {
             if (!brand.equals(reader)) {
                 String name = organisations.find(reader).orElseThrow().name();
                 return organisations
-                        .findParty(reader, brand)
+                        .findParty(reader, brand, PartyScope.NOT_DECLINED)
                         .flatMap(party -> unitOfWork.inDatabaseOf(
                                 brand, session -> openForPartner(session, party, name, purpose, ref, count)));
             }
@@ -210,6 +211,18 @@ public class RevealingCodes {
         return new RevealedCodes(batch, purpose);
     }
 
+    /** The codes of supplied items, whose maker has consented. Each read is in its log, under the customer's name. Call it outside transactions. */
+    public RevealedCodes openForCustomer(OrganisationId customer, String ref, long count) {
+        KnownBatches.Batch batch = batch(ref).orElseThrow();
+        String name = organisations.find(customer).orElseThrow().name();
+        CodePurpose purpose = CodePurpose.SUPPLIED_ITEMS;
+        return unitOfWork.inDatabaseOf(batch.facts().brand(), session -> {
+            long total = addRead(session, customer.value(), purpose, ref, count);
+            log.recordOfPartner(session, name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total));
+            return new RevealedCodes(batch, purpose);
+        });
+    }
+
     /** The same as {@link #open} for a partner with this name, in a transaction on its brand's database. */
     public Optional<RevealedCodes> openForPartner(
             Session session, Party partner, String name, CodePurpose purpose, String ref, long count) {
@@ -242,6 +255,16 @@ public class RevealingCodes {
 
     /** Returns the day's total if this read is the first, or has given it another digit. */
     private Optional<Long> countRead(Session session, String reader, CodePurpose purpose, String ref, long count) {
+        long total = addRead(session, reader, purpose, ref, count);
+        return total == count
+                        || Long.toString(total).length()
+                                > Long.toString(total - count).length()
+                ? Optional.of(total)
+                : Optional.empty();
+    }
+
+    /** Returns the day's total. */
+    private long addRead(Session session, String reader, CodePurpose purpose, String ref, long count) {
         long day = Instant.ofEpochMilli(unitOfWork.now())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toEpochMilli();
@@ -250,18 +273,13 @@ public class RevealingCodes {
                         List.of(day, reader, purpose.name(), ref, count),
                         count)
                 .execute(session);
-        long total = Sql.of(
+        return Sql.of(
                         "SELECT codes FROM code_read WHERE day_start = ? AND reader = ? AND purpose = ? AND ref = ?",
                         day,
                         reader,
                         purpose.name(),
                         ref)
                 .number(session);
-        return total == count
-                        || Long.toString(total).length()
-                                > Long.toString(total - count).length()
-                ? Optional.of(total)
-                : Optional.empty();
     }
 
     private static String subject(CodePurpose purpose, String ref, long total) {

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
@@ -171,6 +170,6 @@ public class GoodsAtHand {
     }
 
     private List<String> parties() {
-        return organisations.parties(self()).stream().map(Party::id).toList();
+        return organisations.partyIds(self());
     }
 }

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Documents;
@@ -89,7 +90,7 @@ public class RecalledGoods {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<Recalled> ofOthers() {
         OrganisationId self = unitOfWork.user().organisation();
-        return atHand(organisations.parties(self).stream()
+        return atHand(organisations.parties(self, PartyScope.NOT_DECLINED).stream()
                 .filter(party -> !party.tenant().equals(self))
                 .toList());
     }

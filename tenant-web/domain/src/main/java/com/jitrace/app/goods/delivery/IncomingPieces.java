@@ -8,7 +8,6 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -70,7 +69,7 @@ class IncomingPieces {
     }
 
     List<Arrival.Coming> of(OrganisationId self) {
-        List<String> own = organisations.parties(self).stream().map(Party::id).toList();
+        List<String> own = organisations.partyIds(self);
         return databases.of(
                 self,
                 session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()

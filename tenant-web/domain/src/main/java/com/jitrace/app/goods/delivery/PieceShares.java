@@ -8,6 +8,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Act;
@@ -57,7 +58,7 @@ class PieceShares {
         byBrand.forEach((brand, some) -> {
             OrganisationId id = new OrganisationId(brand);
             shares.add(new BrandShare(
-                    organisations.findParty(self, id).orElseThrow(),
+                    organisations.findParty(self, id, PartyScope.NOT_DECLINED).orElseThrow(),
                     id.equals(self),
                     new Goods.Loose(some.items()),
                     Set.copyOf(products.getOrDefault(brand, Set.of())),

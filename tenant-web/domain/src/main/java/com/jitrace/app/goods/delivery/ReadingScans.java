@@ -9,7 +9,6 @@ import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -48,7 +46,7 @@ class ReadingScans {
         List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
         Map<String, Code> codes = visibleCodes.read(self, there);
         Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
-        Set<String> own = organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        Set<String> own = Set.copyOf(organisations.partyIds(self));
         return there.stream()
                 .map(text -> {
                     Code code = codes.get(text);

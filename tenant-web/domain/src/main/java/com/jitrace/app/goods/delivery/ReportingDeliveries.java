@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
@@ -17,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Creates the reports of damaged and missing pieces, each for the sender of the pieces. */
@@ -48,7 +46,7 @@ class ReportingDeliveries {
 
     /** The parties as which this organisation receives goods. */
     Set<String> own(OrganisationId self) {
-        return organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        return Set.copyOf(organisations.partyIds(self));
     }
 
     Subjects subjects(Session session, Set<String> own, Said said) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,7 +46,7 @@ public class AnnouncingDespatches {
                 .filter(id -> id.matches("[0-9a-f]{32}"))
                 .flatMap(organisations::partyById)
                 .flatMap(to -> organisations
-                        .findParty(unitOfWork.user().organisation(), to.tenant())
+                        .findParty(unitOfWork.user().organisation(), to.tenant(), PartyScope.ACTIVE_OR_OFFERED)
                         .filter(from -> partners.mayShip(from, toParty) && partners.bothLast(from, toParty))
                         .map(from -> new DespatchBook.Addressed(from, to, advice)))
                 .<Outcome>map(addressed ->

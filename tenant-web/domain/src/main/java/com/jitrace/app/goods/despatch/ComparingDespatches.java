@@ -112,8 +112,7 @@ class ComparingDespatches implements Subscriber {
     }
 
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {
-        List<String> parties =
-                organisations.parties(receiver).stream().map(Party::id).toList();
+        List<String> parties = organisations.partyIds(receiver);
         return databases.of(receiver, session -> {
             DespatchRows.Count count = new DespatchRows(session).count(despatch.id());
             DespatchSteps steps = new DespatchSteps(session);

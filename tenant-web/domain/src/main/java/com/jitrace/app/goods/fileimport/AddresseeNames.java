@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -53,7 +54,7 @@ class AddresseeNames {
         return party -> {
             if (names.isEmpty()) {
                 organisations
-                        .parties(self)
+                        .parties(self, PartyScope.NOT_DECLINED)
                         .forEach(own -> partners.receivers(self, own.tenant())
                                 .forEach(one -> names.put(one.party(), one.name())));
             }

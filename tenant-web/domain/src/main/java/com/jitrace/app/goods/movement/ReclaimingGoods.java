@@ -43,8 +43,7 @@ public class ReclaimingGoods {
     /** @param to the brand's own party, or a partner that the caller has checked */
     public Recorded reclaim(Set<String> partners, String to) {
         SignedIn who = unitOfWork.user();
-        Party brand =
-                organisations.findParty(who.organisation(), who.organisation()).orElseThrow();
+        Party brand = organisations.ownParty(who.organisation()).orElseThrow();
         Map<String, List<BrandShare>> stock =
                 unitOfWork.inOwnDatabase(session -> new PartnerStock(session, brand, partners).shares());
         if (stock.isEmpty()) {

@@ -13,6 +13,7 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -68,7 +69,7 @@ class ShipmentSteps {
                 .partyById(Sql.ascii(addressee))
                 .filter(to ->
                         to.tenant().equals(to.organisation()) && !to.tenant().equals(self))
-                .flatMap(brand -> organisations.findParty(self, brand.tenant()))
+                .flatMap(brand -> organisations.findParty(self, brand.tenant(), PartyScope.NOT_DECLINED))
                 .filter(supplies::hasApprovedSources);
     }
 

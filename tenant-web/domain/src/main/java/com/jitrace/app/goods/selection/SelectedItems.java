@@ -79,6 +79,9 @@ public final class SelectedItems {
                 addItem(item);
             }
         }
+        List<Refusal> explained = visibleCodes.explained(self, refusals);
+        refusals.clear();
+        refusals.addAll(explained);
     }
 
     private void addItem(IssuedItem item) {

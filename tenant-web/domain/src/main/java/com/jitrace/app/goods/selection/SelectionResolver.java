@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -148,6 +149,6 @@ public class SelectionResolver {
 
     /** Visible codes belong to brands for which this organisation has a party, so there is one. */
     private Party party(OrganisationId self, OrganisationId brand) {
-        return organisations.findParty(self, brand).orElseThrow();
+        return organisations.findParty(self, brand, PartyScope.NOT_DECLINED).orElseThrow();
     }
 }

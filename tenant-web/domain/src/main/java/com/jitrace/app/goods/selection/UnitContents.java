@@ -6,7 +6,6 @@ import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -79,7 +78,7 @@ class UnitContents {
         return goods.topmost(unit)
                 .map(top -> List.of(top.custody().custodian(), top.custody().addressee()))
                 .filter(parties -> !items.isEmpty()
-                        || organisations.parties(self).stream().map(Party::id).anyMatch(parties::contains))
+                        || organisations.partyIds(self).stream().anyMatch(parties::contains))
                 .map(parties -> items);
     }
 

@@ -5,11 +5,13 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads codes as one organisation may see them. Goods of brands for which it does not work give the same answer as codes that do not exist, so that
@@ -76,6 +79,15 @@ public class VisibleCodes {
         return plain;
     }
 
+    /** These refusals of texts that named no item, with the true reason for those that fit several. */
+    public List<Refusal> explained(OrganisationId self, List<Refusal> unread) {
+        Set<String> ambiguous =
+                codeLookup.ambiguous(self, unread.stream().map(Refusal::subject).toList());
+        return unread.stream()
+                .map(one -> ambiguous.contains(one.subject()) ? new Refusal(one.subject(), "capture.ambiguous") : one)
+                .toList();
+    }
+
     /** See {@link CodeLookup#label}. */
     public String label(Code code) {
         return codeLookup.label(code);
@@ -92,6 +104,6 @@ public class VisibleCodes {
     }
 
     private boolean worksFor(OrganisationId self, OrganisationId brand) {
-        return organisations.findParty(self, brand).isPresent();
+        return organisations.findParty(self, brand, PartyScope.NOT_DECLINED).isPresent();
     }
 }

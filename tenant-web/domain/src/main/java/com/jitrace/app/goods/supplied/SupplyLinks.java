@@ -50,16 +50,17 @@ public record SupplyLinks(Session session) {
                 .execute(session);
     }
 
+    /** Empty if its supply was voided. */
     public Optional<ItemName> standInOf(String ref, int index) {
-        return where(overlapping(ref, new Run.Span(index, index))).stream()
+        return where(standing(ref, new Run.Span(index, index))).stream()
                 .flatMap(pairs -> pairs.standInOf(index).stream())
                 .findFirst();
     }
 
-    /** Those of these items that are with a customer, and perhaps their neighbours. */
+    /** Those of these items that are with a customer by a supply that stands, and perhaps their neighbours. */
     public BitSet supplied(String ref, Run.Span items) {
         BitSet all = new BitSet();
-        where(overlapping(ref, items)).forEach(pairs -> all.or(pairs.supplied()));
+        where(standing(ref, items)).forEach(pairs -> all.or(pairs.supplied()));
         return all;
     }
 
@@ -77,6 +78,29 @@ public record SupplyLinks(Session session) {
 
     public List<Pairing> issuedTo(String party, Collection<String> refs) {
         return where(Sql.of("issued AND party = ? AND ref IN (?)", party, refs));
+    }
+
+    /** Those whose stand-ins the chain has. */
+    public List<Pairing> voided(String party) {
+        return where(Sql.of("issued AND voided_at > 0 AND party = ?", party));
+    }
+
+    /** Whether one of these parties has supplied the item, and that was voided. */
+    public boolean isVoided(Collection<String> parties, String ref, int index) {
+        return where(Sql.of(
+                        "voided_at > 0 AND party IN (?) AND ?", parties, overlapping(ref, new Run.Span(index, index))))
+                .stream()
+                .anyMatch(pairs -> pairs.standInOf(index).isPresent());
+    }
+
+    /** In milliseconds since 1970; empty while the supply stands. */
+    public Optional<Long> voidedAt(Pairing pairs) {
+        return Sql.of("SELECT voided_at FROM supply_link WHERE stand_in_ref = ? AND voided_at > 0", pairs.standInRef())
+                .first(session, row -> row.getLong(1));
+    }
+
+    private static Sql standing(String ref, Run.Span items) {
+        return Sql.of("voided_at = 0 AND ?", overlapping(ref, items));
     }
 
     private static Sql overlapping(String ref, Run.Span items) {

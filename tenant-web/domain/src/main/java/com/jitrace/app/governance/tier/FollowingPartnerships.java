@@ -66,6 +66,7 @@ class FollowingPartnerships implements Subscriber {
                 .filter(author -> author.organisation().equals(organisation))
                 .ifPresent(author -> {
                     partnerships.accept(author);
+                    partnerships.noteRecord(author);
                     if (event.type().equals(AUTHORISE)
                             && organisations
                                     .partyById(entry.to())

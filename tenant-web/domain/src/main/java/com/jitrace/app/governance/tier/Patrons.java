@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -43,7 +44,7 @@ public class Patrons {
             return List.of();
         }
         List<Patron> all = new ArrayList<>();
-        for (Party party : organisations.parties(unitOfWork.user().organisation())) {
+        for (Party party : organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED)) {
             String brand =
                     organisations.find(party.tenant()).map(Organisation::name).orElse("");
             if (party.tenant().equals(party.organisation())) {

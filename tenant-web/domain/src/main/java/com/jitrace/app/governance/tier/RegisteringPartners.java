@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
@@ -67,7 +68,10 @@ class RegisteringPartners implements PreSubmitDelivery {
         if (organisations.party(partner.id(), brand, "partner", party).id().equals(party)) {
             String parent = patron.equals(brand)
                     ? ""
-                    : organisations.findParty(patron, brand).orElseThrow().id();
+                    : organisations
+                            .findParty(patron, brand, PartyScope.ANY)
+                            .orElseThrow()
+                            .id();
             partners.add(brand, party, name, parent, unitOfWork.now());
         }
         requests.admitted(brand, partner.id());

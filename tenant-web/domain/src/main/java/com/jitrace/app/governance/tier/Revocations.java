@@ -4,6 +4,7 @@ import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -50,7 +51,8 @@ class Revocations {
     Party ownParty(String partner) {
         return organisations
                 .partyById(partner)
-                .flatMap(found -> organisations.findParty(unitOfWork.user().organisation(), found.tenant()))
+                .flatMap(found -> organisations.findParty(
+                        unitOfWork.user().organisation(), found.tenant(), PartyScope.NOT_DECLINED))
                 .orElseThrow();
     }
 

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -66,7 +67,7 @@ public class WorkingForBrands {
     /** The same for the end. Only the brand can revoke its authorisations, so its outbox does. */
     public boolean leave(String party) {
         return change(party, SecurityEvent.Kind.PARTNERSHIP_ENDED, own -> {
-            revocations.end(organisations.findParty(own.tenant(), own.tenant()).orElseThrow(), Set.of(own.id()));
+            revocations.end(organisations.ownParty(own.tenant()).orElseThrow(), Set.of(own.id()));
             partnerships.end(own, true);
         });
     }
@@ -81,7 +82,7 @@ public class WorkingForBrands {
     }
 
     private Stream<Party> parties() {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.ANY).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()));
     }
 

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.RequestScoped;
@@ -53,7 +54,7 @@ public class KnownNames {
 
     private List<Party> own() {
         if (own == null) {
-            own = organisations.parties(user.required().organisation());
+            own = organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED);
         }
         return own;
     }

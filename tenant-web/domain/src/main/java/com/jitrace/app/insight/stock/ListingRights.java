@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +41,7 @@ public class ListingRights {
         OrganisationId self = user.required().organisation();
         List<CertifiedAuthorisation> given = databases.of(self, model::authorisations);
         List<Right> all = new ArrayList<>();
-        for (Party party : organisations.parties(self)) {
+        for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             String brand =
                     organisations.find(party.tenant()).map(Organisation::name).orElse("");
             all.addAll(databases.of(

@@ -91,7 +91,10 @@ public class SecurityEvent {
         PARTNERSHIP_ACCEPTED,
         CODE_ACCESS_GIVEN,
         CODE_ACCESS_ENDED,
-        PARTNERSHIP_ENDED
+        PARTNERSHIP_ENDED,
+        SUPPLY_ALLOWED,
+        SUPPLY_ENDED,
+        SUPPLY_VOIDED
     }
 
     static final int TEXT_CHARACTERS_MAX = 120;

@@ -74,6 +74,11 @@ public class SecurityLog {
         append(session, entry(kind, who.accountId(), who.displayName(), subject));
     }
 
+    /** The same in the open transaction. */
+    public void recordInTransaction(SignedIn who, SecurityEvent.Kind kind, String subject) {
+        record(databases.currentSession(), who, kind, subject);
+    }
+
     /** The same for requests that were made in the installation's data folder. */
     void recordOfInstallation(OrganisationId concerned, SecurityEvent.Kind kind, String subject) {
         write(concerned, entry(kind, INSTALLATION, "JiTrace", subject));

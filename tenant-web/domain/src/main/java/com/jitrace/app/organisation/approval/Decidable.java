@@ -48,6 +48,16 @@ public interface Decidable {
      */
     Execution execute(Session session, SignedIn decider, ApprovalRequest request);
 
+    /** For a use case that reaches its tables through repositories. They work in the transaction of the decision. */
+    interface WithRepositories extends Decidable {
+        Execution execute(ApprovalRequest request);
+
+        @Override
+        default Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+            return execute(request);
+        }
+    }
+
     sealed interface Execution permits Executed, Hindered {}
 
     /**

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -52,13 +53,20 @@ public class TwoPersons {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private final UnitOfWork unitOfWork;
+    private final Databases databases;
     private final Instance<Decidable> decidables;
     private final Events events;
     private final Sponsors sponsors;
 
     @Inject
-    TwoPersons(UnitOfWork unitOfWork, @Any Instance<Decidable> decidables, Events events, Sponsors sponsors) {
+    TwoPersons(
+            UnitOfWork unitOfWork,
+            Databases databases,
+            @Any Instance<Decidable> decidables,
+            Events events,
+            Sponsors sponsors) {
         this.unitOfWork = unitOfWork;
+        this.databases = databases;
         this.decidables = decidables;
         this.events = events;
         this.sponsors = sponsors;
@@ -75,6 +83,11 @@ public class TwoPersons {
         session.persist(request);
         publish(session, request);
         return request;
+    }
+
+    /** The same in the open transaction. */
+    public ApprovalRequest ask(Question question) {
+        return ask(databases.currentSession(), question);
     }
 
     /** Approves (and executes) or declines a request of the signed-in user's organisation. */

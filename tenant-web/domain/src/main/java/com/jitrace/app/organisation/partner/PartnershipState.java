@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.partner;
 
 /** How far a brand and one of its partners share data. */
 public enum PartnershipState {
-    /** The partner can work for the brand, but the brand gets none of its data. */
+    /** The partner can begin to work for the brand, but the brand has no right and gets none of its data. */
     OFFERED,
     /** The partner has accepted, has recorded a step for the brand, or was created by it. */
     ACTIVE,

@@ -8,6 +8,8 @@ import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyFilter;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,8 +24,27 @@ import org.hibernate.Session;
 
 /** Says for which brands an organisation works now. A party alone gives no access, because it stays for the history. Call it outside transactions. */
 @ApplicationScoped
-public class Partnerships {
-    private static final QueryCache.Query<Map<String, PartnershipState>> STATES = new QueryCache.Query<>("partnership");
+public class Partnerships implements PartyFilter {
+    private static final QueryCache.Query<Map<String, StoredState>> STATES = new QueryCache.Query<>("partnership");
+
+    /** @param neverAccepted false for a former partner, also while it has a new offer */
+    private record StoredState(PartnershipState state, boolean neverAccepted) {
+        static final StoredState NEW = new StoredState(PartnershipState.OFFERED, true);
+
+        boolean isDeclined() {
+            return state == PartnershipState.ENDED && neverAccepted;
+        }
+
+        boolean isWithin(PartyScope scope) {
+            return switch (scope) {
+                case ACTIVE -> state == PartnershipState.ACTIVE;
+                case ACTIVE_OR_OFFERED -> state != PartnershipState.ENDED;
+                case ACTIVE_OR_FORMER -> !neverAccepted;
+                case NOT_DECLINED -> !isDeclined();
+                case ANY -> true;
+            };
+        }
+    }
 
     private final Databases databases;
     private final Ids ids;
@@ -48,14 +69,30 @@ public class Partnerships {
         this.events = events;
     }
 
-    /** The organisation's own party, if it is a brand, and those of its partnerships that have not ended. */
+    @Override
+    public List<Party> within(PartyScope scope, List<Party> parties) {
+        List<String> ofOthers = parties.stream()
+                .filter(party -> !party.tenant().equals(party.organisation()))
+                .map(Party::id)
+                .toList();
+        if (ofOthers.isEmpty()) {
+            return parties;
+        }
+        Map<String, StoredState> stored = databases.readControl(session -> stored(session, ofOthers));
+        return parties.stream()
+                .filter(party -> !ofOthers.contains(party.id())
+                        || stored.getOrDefault(party.id(), StoredState.NEW).isWithin(scope))
+                .toList();
+    }
+
+    /** The organisation's own party, if it is a brand, and those of its partnerships and open offers. */
     public List<Party> lasting(OrganisationId organisation) {
-        return organisations.parties(organisation).stream().filter(this::lasts).toList();
+        return organisations.parties(organisation, PartyScope.ACTIVE_OR_OFFERED);
     }
 
     /** The same for one brand. */
     public Optional<Party> lasting(OrganisationId organisation, OrganisationId brand) {
-        return organisations.findParty(organisation, brand).filter(this::lasts);
+        return organisations.findParty(organisation, brand, PartyScope.ACTIVE_OR_OFFERED);
     }
 
     public boolean lasts(Party party) {
@@ -73,22 +110,27 @@ public class Partnerships {
     public PartnershipState newestState(Party partner) {
         return databases
                 .control(session -> stored(session, List.of(partner.id())))
-                .getOrDefault(partner.id(), PartnershipState.OFFERED);
+                .getOrDefault(partner.id(), StoredState.NEW)
+                .state();
     }
 
     /** Those of many partners' parties, in one query. */
     public Function<String, PartnershipState> states(List<String> parties) {
-        Map<String, PartnershipState> stored = databases.readControl(session -> stored(session, parties));
-        return party -> stored.getOrDefault(party, PartnershipState.OFFERED);
+        Map<String, StoredState> stored = databases.readControl(session -> stored(session, parties));
+        return party -> stored.getOrDefault(party, StoredState.NEW).state();
     }
 
-    private Map<String, PartnershipState> stored(Session session, List<String> parties) {
+    private Map<String, StoredState> stored(Session session, List<String> parties) {
         return cache.get(
                 session,
                 STATES,
                 parties,
-                () -> Sql.of("SELECT party_id, state FROM partnership WHERE party_id IN (?)", parties)
-                        .list(session, row -> Map.entry(row.getString(1), PartnershipState.valueOf(row.getString(2))))
+                () -> Sql.of("SELECT party_id, state, never_accepted FROM partnership WHERE party_id IN (?)", parties)
+                        .list(
+                                session,
+                                row -> Map.entry(
+                                        row.getString(1),
+                                        new StoredState(PartnershipState.valueOf(row.getString(2)), row.getBoolean(3))))
                         .stream()
                         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
@@ -114,6 +156,17 @@ public class Partnerships {
         return accounts.having(party.organisation(), Set.of(Role.values())).isEmpty()
                 ? PartnershipState.ACTIVE
                 : PartnershipState.OFFERED;
+    }
+
+    /** For a partner's record that reaches the chain after its offer has ended: its history counts all the same. */
+    public void noteRecord(Party party) {
+        if (within(PartyScope.NOT_DECLINED, List.of(party)).isEmpty()) {
+            databases.control(session -> {
+                Sql.of("UPDATE partnership SET never_accepted = FALSE WHERE party_id = ?", party.id())
+                        .execute(session);
+                return true;
+            });
+        }
     }
 
     /** Changes only an offer. */
@@ -144,7 +197,12 @@ public class Partnerships {
     }
 
     private static boolean store(Session control, Party party, PartnershipState state) {
-        Sql.of("REPLACE INTO partnership (party_id, state) VALUES (?, ?)", party.id(), state.name())
+        boolean unaccepted = state != PartnershipState.ACTIVE;
+        Sql.of(
+                        "INSERT INTO partnership (party_id, state, never_accepted) VALUES (?) ON DUPLICATE KEY UPDATE state = ?, never_accepted = never_accepted AND ?",
+                        List.of(party.id(), state.name(), unaccepted),
+                        state.name(),
+                        unaccepted)
                 .execute(control);
         return true;
     }

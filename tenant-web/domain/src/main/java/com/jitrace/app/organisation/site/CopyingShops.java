@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,7 +45,7 @@ class CopyingShops implements Subscriber {
         if (event.type().equals(PartnershipChanged.TYPE)) {
             organisations.partyById(event.as(PartnershipChanged.class).party()).ifPresent(this::copy);
         } else {
-            organisations.parties(organisation).stream()
+            organisations.parties(organisation, PartyScope.ACTIVE_OR_FORMER).stream()
                     .filter(party -> !party.tenant().equals(organisation))
                     .forEach(this::copy);
         }

@@ -29,6 +29,7 @@ public class Organisations {
 
     private final Databases databases;
     private final CreatingDatabases creating;
+    private final PartyFilter filter;
     private final Clock clock;
     private final RandomGenerator random;
 
@@ -46,7 +47,9 @@ public class Organisations {
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
     @Inject
-    Organisations(Databases databases, CreatingDatabases creating, Clock clock, RandomGenerator random) {
+    Organisations(
+            Databases databases, CreatingDatabases creating, PartyFilter filter, Clock clock, RandomGenerator random) {
+        this.filter = filter;
         this.databases = databases;
         this.creating = creating;
         this.clock = clock;
@@ -171,8 +174,18 @@ public class Organisations {
         return databases.readControl(session -> query.first(session, row -> new OrganisationId(row.getString(1))));
     }
 
-    /** The party as which an organisation acts for a brand, if it has one. */
-    public Optional<Party> findParty(OrganisationId organisation, OrganisationId tenant) {
+    /** The party as which an organisation acts for a brand, if it has one within the scope. */
+    public Optional<Party> findParty(OrganisationId organisation, OrganisationId tenant, PartyScope scope) {
+        return filter.within(scope, findParty(organisation, tenant).stream().toList()).stream()
+                .findFirst();
+    }
+
+    /** Empty unless the operators have admitted the organisation as a brand. */
+    public Optional<Party> ownParty(OrganisationId brand) {
+        return findParty(brand, brand);
+    }
+
+    private Optional<Party> findParty(OrganisationId organisation, OrganisationId tenant) {
         Acting acting = new Acting(organisation, tenant);
         Optional<Party> found = Optional.ofNullable(knownParties.getIfPresent(acting))
                 .or(() -> databases.control(session -> partyOf(session, organisation, tenant)));
@@ -182,7 +195,7 @@ public class Organisations {
 
     /** The brand's own party; throws when the operators have not admitted the brand. */
     public String brandParty(OrganisationId brand) {
-        return findParty(brand, brand)
+        return ownParty(brand)
                 .orElseThrow(() -> new IllegalStateException("the operator has not admitted this brand yet"))
                 .id();
     }
@@ -195,7 +208,19 @@ public class Organisations {
                 .uniqueResultOptional();
     }
 
-    public List<Party> parties(OrganisationId organisation) {
+    /** By their ids. */
+    public List<Party> parties(OrganisationId organisation, PartyScope scope) {
+        return filter.within(scope, parties(organisation));
+    }
+
+    /** The ids under which records name this organisation. They lead to no brand. */
+    public List<String> partyIds(OrganisationId organisation) {
+        return parties(organisation, PartyScope.NOT_DECLINED).stream()
+                .map(Party::id)
+                .toList();
+    }
+
+    private List<Party> parties(OrganisationId organisation) {
         return databases.readControl(session -> session.createQuery(
                         "from Party p where p.organisationId = :organisation order by p.id", Party.class)
                 .setParameter("organisation", organisation.value())

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.chain.entry.Act;
@@ -65,7 +66,9 @@ class BenchMovements {
         if (!work.parts().stream().allMatch(part -> part.brand().equals(item.brand()))) {
             return refused("capture.one-brand");
         }
-        Party party = organisations.findParty(who.organisation(), item.brand()).orElseThrow();
+        Party party = organisations
+                .findParty(who.organisation(), item.brand(), PartyScope.NOT_DECLINED)
+                .orElseThrow();
         boolean own = item.brand().equals(who.organisation());
         BrandShare share = new BrandShare(
                 party,

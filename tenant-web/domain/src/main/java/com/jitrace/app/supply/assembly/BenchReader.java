@@ -62,18 +62,19 @@ class BenchReader {
     AssemblySnapshot look(
             String item, List<String> parts, List<AssemblyRecorder.Amount> counted, List<ItemName> picked) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Refusal> refusals = new ArrayList<>();
+        List<Refusal> unread = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
         Map<String, Code> read = visibleCodes.read(
                 self, Stream.concat(parts.stream(), Stream.of(item)).toList());
         for (String text : parts) {
             Optional.ofNullable(read.get(text))
-                    .ifPresentOrElse(codes::add, () -> refusals.add(new Refusal(text.trim(), "capture.mistyped")));
+                    .ifPresentOrElse(codes::add, () -> unread.add(new Refusal(text.trim(), "capture.mistyped")));
         }
         Optional<Code> named = Optional.ofNullable(read.get(item));
         if (named.isEmpty()) {
-            refusals.add(new Refusal(item.trim(), "capture.mistyped"));
+            unread.add(new Refusal(item.trim(), "capture.mistyped"));
         }
+        List<Refusal> refusals = new ArrayList<>(visibleCodes.explained(self, unread));
         List<Code> all = new ArrayList<>(codes);
         named.ifPresent(all::add);
         Map<Code, IssuedItem> located = visibleCodes.locate(self, all);

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Stock;
@@ -97,7 +98,8 @@ class CountedFlows {
         if (over != flow.to().filter(to -> to.matches("[0-9a-f]{32}")).isPresent()) {
             return refused("", "capture.unknown-addressee");
         }
-        Optional<Party> party = organisations.findParty(unitOfWork.user().organisation(), brand);
+        Optional<Party> party =
+                organisations.findParty(unitOfWork.user().organisation(), brand, PartyScope.NOT_DECLINED);
         if (party.isEmpty()) {
             return refused("", "capture.not-a-partner");
         }

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
@@ -53,7 +54,7 @@ public class CountedLots {
 
     /** The ids of the parties whose stock counts as this organisation's. Call it outside transactions. */
     List<String> ownParties(OrganisationId self) {
-        return organisations.parties(self).stream().map(Party::id).toList();
+        return organisations.partyIds(self);
     }
 
     /** The count of so many whole units, or of a typed amount; 0 if that cannot be read. */
@@ -85,7 +86,7 @@ public class CountedLots {
 
     /** Only its brand knows the label, unit and days of a lot. */
     List<Balance> balances() {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .flatMap(party -> {
                     List<CountedStock> held =
                             unitOfWork.inOwnDatabase(session -> new Genealogy(session).stockAt(party.id()));
@@ -120,11 +121,16 @@ public class CountedLots {
                 ? id
                 : unitOfWork
                         .inOwnDatabase(session -> lots.label(session, id))
-                        .or(() -> organisations.parties(unitOfWork.user().organisation()).stream()
-                                .flatMap(party -> unitOfWork
-                                        .inDatabaseOf(party.tenant(), session -> Catalogue.names(session, List.of(id)))
-                                        .stream())
-                                .findFirst())
+                        .or(() ->
+                                organisations
+                                        .parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)
+                                        .stream()
+                                        .flatMap(party -> unitOfWork
+                                                .inDatabaseOf(
+                                                        party.tenant(),
+                                                        session -> Catalogue.names(session, List.of(id)))
+                                                .stream())
+                                        .findFirst())
                         .orElse(id);
     }
 }

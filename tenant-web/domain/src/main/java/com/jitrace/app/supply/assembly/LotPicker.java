@@ -6,7 +6,6 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.Parts;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
@@ -63,7 +61,7 @@ class LotPicker {
 
     /** Call it outside transactions. */
     Set<String> ownParties(OrganisationId self) {
-        return organisations.parties(self).stream().map(Party::id).collect(Collectors.toSet());
+        return Set.copyOf(organisations.partyIds(self));
     }
 
     /** Picks the first usable pieces in the stock of these parties. */

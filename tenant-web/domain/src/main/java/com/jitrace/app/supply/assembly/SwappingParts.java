@@ -66,7 +66,7 @@ public class SwappingParts {
      */
     public Outcome swap(PartSwap swap, Optional<Refusal> ofGate, BiConsumer<Session, Swapped> alongside) {
         OrganisationId brand = swap.item().brand();
-        Party party = organisations.findParty(brand, brand).orElseThrow();
+        Party party = organisations.ownParty(brand).orElseThrow();
         projector.follow(brand);
         List<BrandShare> shares = Stream.of(swap.item(), swap.newPart())
                 .map(one -> new BrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))

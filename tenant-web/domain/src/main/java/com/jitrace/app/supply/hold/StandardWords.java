@@ -11,6 +11,7 @@ public enum StandardWords {
     CRITICAL_FAULT,
     RECALLED,
     HELD,
+    SUPPLY_VOIDED,
     STOP_USING,
     ASK_SUPPLIER;
 

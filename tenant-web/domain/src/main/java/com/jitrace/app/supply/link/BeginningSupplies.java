@@ -11,7 +11,6 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.ApprovedSources;
@@ -29,11 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Checks the customer's side of a supply before the goods are sold, and stores it for {@link SupplyWork}. */
+/** Checks the customer's side of a supply and the maker's consent before the goods are sold, and stores it for {@link SupplyWork}. */
 @ApplicationScoped
 class BeginningSupplies implements ManufacturerSupplies {
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
+    private final SupplyPermissionService permissions;
     private final ApprovedSources sources;
     private final SuppliedOriginals originals;
     private final AuthorisationChoice authorisations;
@@ -42,13 +41,13 @@ class BeginningSupplies implements ManufacturerSupplies {
     @Inject
     BeginningSupplies(
             UnitOfWork unitOfWork,
-            Organisations organisations,
+            SupplyPermissionService permissions,
             ApprovedSources sources,
             SuppliedOriginals originals,
             AuthorisationChoice authorisations,
             WorkRunner runner) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
+        this.permissions = permissions;
         this.sources = sources;
         this.originals = originals;
         this.authorisations = authorisations;
@@ -57,14 +56,15 @@ class BeginningSupplies implements ManufacturerSupplies {
 
     @Override
     public boolean hasApprovedSources(Party supplier) {
-        return sources.any(supplier);
+        return !sources.gtins(supplier).isEmpty();
     }
 
     @Override
     public List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items) {
-        Party supplier = organisations.partyById(supply.party()).orElseThrow();
-        if (organisations.hasEnded(supplier.tenant())) {
-            return List.of(new Refusal("", "partners.not-for-shipping"));
+        Party supplier = permissions.supplier(supply);
+        Optional<Refusal> noPartnership = permissions.partnershipRefusal(supplier);
+        if (noPartnership.isPresent()) {
+            return List.of(noPartnership.get());
         }
         List<Refusal> refusals = new ArrayList<>();
         items.stream()
@@ -91,7 +91,11 @@ class BeginningSupplies implements ManufacturerSupplies {
                                 .toString(),
                         "supply.on-hold"))
                 .forEach(refusals::add);
-        return refusals;
+        // a maker is asked only about goods that the customer would take
+        return refusals.isEmpty()
+                ? permissions.consentRefusals(
+                        supplier, items.stream().map(BatchItems::batch).toList())
+                : refusals;
     }
 
     private Optional<Refusal> unauthorised(PlaceInput where, BrandShare parts) {

@@ -57,7 +57,9 @@ class LinkingItems {
                 .reduce(Pieces.NONE, Pieces::or);
         return drawing.draw(
                 supplier,
-                all.stream().map(originals::labels).toList(),
+                all.stream()
+                        .map(pairs -> originals.labels(supplier.tenant(), pairs))
+                        .toList(),
                 session -> holding.holdFor(session, supplier.id(), again, StandardWords.SENT_BACK_BEFORE.stored()));
     }
 

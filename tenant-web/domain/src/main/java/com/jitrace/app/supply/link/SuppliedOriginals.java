@@ -4,7 +4,6 @@ import com.jitrace.app.goods.adoption.AdoptingLabels;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.RevealingCodes;
-import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.serial.Adoption;
@@ -43,9 +42,17 @@ class SuppliedOriginals {
     private final SerialIndex serials;
     private final ReadModel model;
     private final Lots lots;
+    private final SupplyOriginService origins;
 
     @Inject
-    SuppliedOriginals(Databases databases, RevealingCodes revealing, SerialIndex serials, ReadModel model, Lots lots) {
+    SuppliedOriginals(
+            Databases databases,
+            RevealingCodes revealing,
+            SerialIndex serials,
+            ReadModel model,
+            Lots lots,
+            SupplyOriginService origins) {
+        this.origins = origins;
         this.databases = databases;
         this.revealing = revealing;
         this.serials = serials;
@@ -83,17 +90,18 @@ class SuppliedOriginals {
                 .and(Pieces.ofItems(List.of(items)));
     }
 
-    /** Only once their sale is final, which proves that the sender had them. */
-    AdoptingLabels.ForeignLabels labels(Pairing pairs) {
+    /** Only with their makers' consent, and once their sale is final, which proves that the sender had them. */
+    AdoptingLabels.ForeignLabels labels(OrganisationId customer, Pairing pairs) {
+        // the labels of bought goods are their first maker's, so each brand that had them logs the read
+        RevealingCodes.RevealedCodes codes = origins.withOriginals(pairs.ref()).stream()
+                .map(batch -> revealing.openForCustomer(
+                        customer, batch.ref(), pairs.items().count()))
+                .toList()
+                .getFirst();
         OrganisationId maker = batch(pairs.ref()).brand();
         String gtin = printedGtin(pairs.ref());
         return databases.of(maker, session -> {
-            RevealingCodes.RevealedCodes codes = revealing.openOwn(
-                    session,
-                    maker,
-                    CodePurpose.SUPPLIED_ITEMS,
-                    pairs.ref(),
-                    pairs.items().count());
+
             // a random serial without a GTIN would open the stand-in's page on the customer's own domain
             SerialForm form = serials.adoption(session, pairs.ref())
                     .map(list -> new SerialForm(list.withGtin(), list.withGtin() && !list.guessable()))

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 class SupplyStages {
     private final UnitOfWork unitOfWork;
     private final BatchRefs refs;
+    private final SupplyPermissionService permissions;
     private final LinkingItems linking;
     private final ShippingStandIns shipping;
     private final UndoingSupplies undoing;
@@ -30,11 +31,13 @@ class SupplyStages {
     SupplyStages(
             UnitOfWork unitOfWork,
             BatchRefs refs,
+            SupplyPermissionService permissions,
             LinkingItems linking,
             ShippingStandIns shipping,
             UndoingSupplies undoing) {
         this.unitOfWork = unitOfWork;
         this.refs = refs;
+        this.permissions = permissions;
         this.linking = linking;
         this.shipping = shipping;
         this.undoing = undoing;
@@ -51,9 +54,11 @@ class SupplyStages {
         if (awaited.stream().anyMatch(row -> row.state() != OutboxRow.State.REFUSED)) {
             return false;
         } else if (awaited.isEmpty()) {
-            nextStage(shipment, supplier).ifPresent(refusal -> undoing.fail(shipment, supplier, refusal::sentence));
+            nextStage(shipment, supplier)
+                    .ifPresent(
+                            refusal -> undoing.fail(shipment, permissions.customerName(supplier), refusal::sentence));
         } else {
-            undoing.fail(shipment, supplier, awaited.getFirst()::advice);
+            undoing.fail(shipment, permissions.customerName(supplier), awaited.getFirst()::advice);
         }
         return true;
     }
@@ -64,14 +69,26 @@ class SupplyStages {
         List<Pairing> all = lines.stream().map(SupplyRows.SupplyLine::pairs).toList();
         return switch (shipment.stage()) {
             case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
-            case DRAWING ->
-                linking.link(supplier, all)
-                        .or(() -> reach(shipment, SupplyStage.ISSUING, linking.issues(supplier, all)));
+            case DRAWING -> link(shipment, supplier, all);
             case ISSUING -> register(shipment, all);
             case REGISTERING -> takenBack(all).or(() -> shipping.ship(shipment, supplier, all));
             case SHIPPING -> reach(shipment, SupplyStage.SHIPPED, List.of());
             case SHIPPED, FAILED -> Optional.empty();
         };
+    }
+
+    /** The codes leave here, so the rights are checked once more. */
+    private Optional<Refusal> link(SupplyShipment shipment, Party supplier, List<Pairing> all) {
+        List<String> batches = all.stream().map(Pairing::ref).toList();
+        return permissions
+                .partnershipRefusal(supplier)
+                .or(() ->
+                        permissions.consentRefusals(supplier, batches).stream().findFirst())
+                .or(() -> linking.link(supplier, all))
+                .or(() -> {
+                    permissions.noteSupply(supplier, batches);
+                    return reach(shipment, SupplyStage.ISSUING, linking.issues(supplier, all));
+                });
     }
 
     /** Until the items are linked, their sale can be corrected like any other. */

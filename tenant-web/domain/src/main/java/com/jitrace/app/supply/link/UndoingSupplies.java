@@ -1,21 +1,23 @@
 package com.jitrace.app.supply.link;
 
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.goods.supplied.SupplyLinks;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
 import com.jitrace.app.text.Texts;
@@ -43,7 +45,8 @@ class UndoingSupplies {
     private final Recording recording;
     private final Outbox outbox;
     private final Events events;
-    private final Organisations organisations;
+
+    private final CodeLookup codeLookup;
 
     @Inject
     UndoingSupplies(
@@ -52,27 +55,28 @@ class UndoingSupplies {
             Recording recording,
             Outbox outbox,
             Events events,
-            Organisations organisations) {
+            CodeLookup codeLookup) {
+        this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
         this.recording = recording;
         this.outbox = outbox;
         this.events = events;
-        this.organisations = organisations;
     }
 
-    void fail(SupplyShipment shipment, Party supplier, Function<Texts, String> why) {
-        String customer = organisations.find(supplier.tenant()).orElseThrow().name();
+    void fail(SupplyShipment shipment, String customer, Function<Texts, String> why) {
         List<SupplyRows.SupplyLine> lines =
                 unitOfWork.inOwnDatabase(session -> new SupplyRows(session).linesOf(shipment));
         Pieces named = Pieces.ofItems(lines.stream()
                 .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
                 .toList());
-        List<BrandShare> sold = shares(unitOfWork.inOwnDatabase(session -> stillSold(
-                session,
-                shipment.stage() == SupplyShipment.SupplyStage.SELLING
-                        ? named.and(soldBy(session, shipment))
-                        : named)));
+        List<BrandShare> sold = shares(unitOfWork
+                .inOwnDatabase(session -> stillSold(
+                        session,
+                        shipment.stage() == SupplyShipment.SupplyStage.SELLING
+                                ? named.and(soldBy(session, shipment))
+                                : named))
+                .without(returnedSinceVoiding(lines)));
         unitOfWork.inOwnDatabase(session -> {
             SupplyRows rows = new SupplyRows(session);
             if (rows.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
@@ -112,14 +116,39 @@ class UndoingSupplies {
                 .indices(pairs.standInRef());
         back.andNot(pairs.takenBack());
         if (!back.isEmpty()) {
-            List<BrandShare> sold = shares(unitOfWork.inOwnDatabase(
-                    session -> stillSold(session, Pieces.of(pairs.ref(), pairs.originalsOf(back)))));
+            List<BrandShare> sold = shares(unitOfWork
+                    .inOwnDatabase(session -> stillSold(session, Pieces.of(pairs.ref(), pairs.originalsOf(back))))
+                    .without(returnedSinceVoiding(List.of(line))));
             unitOfWork.inOwnDatabase(session -> {
                 new SupplyRows(session).takeBack(line, back, cameBack);
                 recordReturn(session, shipment, sold);
                 return true;
             });
         }
+    }
+
+    /** Items of a voided supply can come back without their stand-ins. If they are sold now, that is another sale, which must stand. */
+    private Pieces returnedSinceVoiding(List<SupplyRows.SupplyLine> lines) {
+        return lines.stream()
+                .map(SupplyRows.SupplyLine::pairs)
+                .map(pairs -> unitOfWork.readDatabaseOf(
+                        codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
+                        session -> new SupplyLinks(session)
+                                .voidedAt(pairs)
+                                .map(at -> returnedSince(session, pairs, at))
+                                .orElse(Pieces.NONE)))
+                .reduce(Pieces.NONE, Pieces::or);
+    }
+
+    private static Pieces returnedSince(Session session, Pairing pairs, long time) {
+        return Pieces.of(new EventRows(session)
+                .near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
+                        .filter(step -> step.blockTime() >= time
+                                && step.prior().status().equals(ItemState.SOLD))
+                        .filter(step -> List.of(Act.RETURN.written(), Act.CORRECT.written())
+                                .contains(step.act()))
+                        .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                        .toList());
     }
 
     private static Pieces inState(Session session, Pieces items, Predicate<ItemState> wanted) {

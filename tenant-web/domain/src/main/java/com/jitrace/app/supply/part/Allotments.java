@@ -128,6 +128,12 @@ public class Allotments {
                 .findFirst();
     }
 
+    public static boolean hasStandIns(Session session) {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM part_draw WHERE source <> '')")
+                        .number(session)
+                == 1;
+    }
+
     /** Whether the batch stands in for goods whose approval was taken back. */
     public static boolean isFromWithdrawnSource(Session session, String ref) {
         return Sql.of(

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -29,9 +30,10 @@ public class ApprovedSources {
         this.quota = quota;
     }
 
-    public boolean any(Party supplier) {
+    public List<String> gtins(Party supplier) {
         return databases.read(supplier.tenant(), session -> allotments.of(session, supplier.id())).stream()
-                .anyMatch(one -> !one.sources().isEmpty());
+                .flatMap(one -> one.sources().stream())
+                .toList();
     }
 
     public Optional<Allotment> find(Party supplier, String gtin) {

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -39,7 +40,7 @@ public class Customers {
     /** Runs the work in the database of each manufacturer of the signed-in supplier. */
     @Allowed(Role.SUPPLIER)
     public <T> List<T> each(BiFunction<Session, Customer, List<T>> work) {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .map(party -> new Customer(
                         party.tenant(),

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -56,9 +57,7 @@ public class Delegating {
 
     /** The authorisations that the signed-in supplier was given or gave. */
     public List<CertifiedAuthorisation> all() {
-        Set<String> own = organisations.parties(unitOfWork.user().organisation()).stream()
-                .map(Party::id)
-                .collect(java.util.stream.Collectors.toSet());
+        Set<String> own = Set.copyOf(organisations.partyIds(unitOfWork.user().organisation()));
         return unitOfWork.inOwnDatabase(model::authorisations).stream()
                 .filter(auth -> own.contains(auth.toParty()) || own.contains(auth.byParty()))
                 .toList();
@@ -69,9 +68,10 @@ public class Delegating {
         SignedIn who = unitOfWork.user();
         Optional<CertifiedAuthorisation> above =
                 all().stream().filter(auth -> auth.id().equals(parent)).findFirst();
-        Optional<Party> own = above.flatMap(auth -> organisations.parties(who.organisation()).stream()
-                .filter(party -> party.id().equals(auth.toParty()))
-                .findFirst());
+        Optional<Party> own =
+                above.flatMap(auth -> organisations.parties(who.organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
+                        .filter(party -> party.id().equals(auth.toParty()))
+                        .findFirst());
         if (above.isEmpty() || own.isEmpty()) {
             return new NotDelegated("part.unknown");
         }

@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -140,7 +141,7 @@ public class DrawingCodes {
     public Fetch fetch(String ref) {
         Caller.requireRecentFactor();
         SignedIn who = unitOfWork.user();
-        for (Party party : organisations.parties(who.organisation())) {
+        for (Party party : organisations.parties(who.organisation(), PartyScope.NOT_DECLINED)) {
             if (!party.tenant().equals(party.organisation())) {
                 BaseUrl address = list.address(party.tenant());
                 Fetch fetch =
@@ -182,7 +183,7 @@ public class DrawingCodes {
     }
 
     private Optional<Party> own(String party) {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(found -> found.id().equals(party) && !found.tenant().equals(found.organisation()))
                 .findFirst();
     }

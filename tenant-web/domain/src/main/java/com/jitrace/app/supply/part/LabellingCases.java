@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -54,8 +53,7 @@ public class LabellingCases {
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
     public List<CaseLabel> cases() {
         OrganisationId self = unitOfWork.user().organisation();
-        List<String> parties =
-                organisations.parties(self).stream().map(Party::id).toList();
+        List<String> parties = organisations.partyIds(self);
         Sql query = Sql.of(
                 "SELECT unit, ref FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
                         + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",

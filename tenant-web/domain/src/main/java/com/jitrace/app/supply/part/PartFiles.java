@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -79,7 +80,7 @@ public class PartFiles {
      */
     @Allowed(Role.SUPPLIER)
     public Optional<Shown> findDrawing(String party, String product, String hash) {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(own -> own.id().equals(party) && !own.tenant().equals(own.organisation()))
                 .findFirst()
                 .filter(own -> isAllotted(own, product, hash))

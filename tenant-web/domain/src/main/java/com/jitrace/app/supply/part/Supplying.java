@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.specification.Specification;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -121,7 +122,7 @@ public class Supplying {
 
     /** The parties as which the signed-in organisation works for manufacturers. */
     private List<Party> customers() {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .toList();
     }

@@ -88,7 +88,7 @@ public class RatingSuppliers {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<SupplyFigures> all() {
         OrganisationId self = unitOfWork.user().organisation();
-        String brand = organisations.findParty(self, self).map(Party::id).orElse("");
+        String brand = organisations.ownParty(self).map(Party::id).orElse("");
         List<PartOrder> placed = orders.placed();
         return unitOfWork.inDatabaseOf(self, session -> {
             BlockedParts marks = new BlockedParts(session, model);

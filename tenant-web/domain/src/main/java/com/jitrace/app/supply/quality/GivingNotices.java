@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.projection.BatchOwners;
@@ -155,7 +156,7 @@ public class GivingNotices {
     }
 
     private List<Party> customers(OrganisationId self) {
-        return organisations.parties(self).stream()
+        return organisations.parties(self, PartyScope.ACTIVE_OR_FORMER).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .toList();
     }

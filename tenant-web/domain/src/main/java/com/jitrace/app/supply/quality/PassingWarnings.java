@@ -14,12 +14,14 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -108,12 +110,26 @@ class PassingWarnings implements Subscriber {
                 .map(one -> one.about(standIns(links, one.items())))
                 .filter(one -> !one.items().isEmpty())
                 .toList();
-        receiving.replace(brand, supplier, theirs);
+        receiving.replace(
+                brand,
+                supplier,
+                Stream.concat(theirs.stream(), voided(brand, supplier).stream()).toList());
         if (supplier.organisation().equals(brand)) {
             theirs.forEach(one -> unitOfWork.inDatabaseOf(brand, session -> noteDelivery(session, supplier, one)));
         } else {
             theirs.forEach(one -> tellDistributor(brand, supplier, one));
         }
+    }
+
+    /** Stands until the customer has sent the items back. */
+    private Optional<Warning> voided(OrganisationId brand, Party supplier) {
+        FaultDescription fault = new FaultDescription(
+                StandardWords.SUPPLY_VOIDED.stored(), StandardWords.ASK_SUPPLIER.stored(), Severity.MAJOR);
+        return unitOfWork.readDatabaseOf(brand, session -> new SupplyLinks(session).voided(supplier.id())).stream()
+                .map(pairs -> Pieces.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
+                .reduce(Pieces::or)
+                .filter(items -> !items.isEmpty())
+                .map(items -> new Warning("voided", fault, items));
     }
 
     private static Pieces standIns(List<Pairing> links, Pieces items) {
@@ -139,7 +155,7 @@ class PassingWarnings implements Subscriber {
         return true;
     }
 
-    /** Once for each warning and customer. The maker does not learn who its distributor's customers are. */
+    /** Once for each warning and customer. */
     private void tellDistributor(OrganisationId brand, Party supplier, Warning warning) {
         String names = Stream.of(brand, supplier.tenant())
                 .map(id -> organisations.find(id).orElseThrow().name())

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -86,7 +87,7 @@ public class AnsweringRecalls {
     }
 
     private Stream<Party> parties() {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()));
     }
 

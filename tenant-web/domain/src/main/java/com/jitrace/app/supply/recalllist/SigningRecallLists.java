@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -64,10 +65,10 @@ public class SigningRecallLists {
     }
 
     private Stream<Party> brands() {
-        return organisations.parties(unitOfWork.user().organisation()).stream()
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_FORMER).stream()
                 .map(Party::tenant)
                 .distinct()
-                .flatMap(brand -> organisations.findParty(brand, brand).stream());
+                .flatMap(brand -> organisations.ownParty(brand).stream());
     }
 
     private SignedList signed(Party party) {

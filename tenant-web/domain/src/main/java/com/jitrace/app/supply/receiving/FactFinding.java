@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Collects what the chain and the organisation know of a part. */
@@ -46,11 +45,8 @@ class FactFinding {
     OwnParties self(OrganisationId organisation) {
         return new OwnParties(
                 organisation,
-                organisations
-                        .findParty(organisation, organisation)
-                        .map(Party::id)
-                        .orElse(""),
-                organisations.parties(organisation).stream().map(Party::id).collect(Collectors.toSet()));
+                organisations.ownParty(organisation).map(Party::id).orElse(""),
+                Set.copyOf(organisations.partyIds(organisation)));
     }
 
     /** Whether any rule for movements applies to this act at a gate; it needs no query. */
@@ -60,7 +56,7 @@ class FactFinding {
 
     /** What the rules for movements have against it. Call it outside transactions. */
     Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
-        return organisations.findParty(self, self).stream()
+        return organisations.ownParty(self).stream()
                 .flatMap(brand -> rules.firstRefusals(self, movement.by(brand)).stream())
                 .findFirst();
     }

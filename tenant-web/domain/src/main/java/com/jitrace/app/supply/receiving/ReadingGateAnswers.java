@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.Finding;
@@ -70,7 +71,7 @@ public class ReadingGateAnswers {
 
     /** Newest first. */
     public List<GateAnswer> newest() {
-        return organisations.parties(user.required().organisation()).stream()
+        return organisations.parties(user.required().organisation(), PartyScope.ACTIVE_OR_FORMER).stream()
                 .flatMap(party -> of(party).stream())
                 .sorted(Comparator.comparingLong(GateAnswer::at).reversed())
                 .toList();

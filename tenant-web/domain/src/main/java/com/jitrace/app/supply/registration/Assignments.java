@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.Draw;
 import com.jitrace.app.supply.part.Mandates;
@@ -38,7 +39,7 @@ class Assignments {
     /** Empty when it may not: there is no such part number, no party, no drawn codes, or no valid authorisation. */
     Optional<Assignment> find(OrganisationId self, OrganisationId manufacturer, String product) {
         return organisations
-                .findParty(self, manufacturer)
+                .findParty(self, manufacturer, PartyScope.ACTIVE_OR_OFFERED)
                 .flatMap(party -> databases.of(manufacturer, session -> find(session, self, party, product)));
     }
 

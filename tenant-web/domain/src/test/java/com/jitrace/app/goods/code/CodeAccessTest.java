@@ -46,7 +46,7 @@ class CodeAccessTest {
         "CodePurpose.TAG_FILE, WritingTagFile",
         "CodePurpose.TAP_CHECK, TaggedItems",
         "CodePurpose.GATE_SNAPSHOT, SnapshotContents",
-        "CodePurpose.SUPPLIED_ITEMS, SuppliedOriginals",
+        ".openForCustomer(, SuppliedOriginals",
         "CodePurpose.RECALL_FILTER, RecalledCodes",
         "CodePurpose.SINGLE_ITEM, ListingWaitingParts",
         "CodePurpose.EVENTS, FollowingRecords",
@@ -62,9 +62,11 @@ class CodeAccessTest {
     @Test
     void allOtherCallersAskForSingleItems() {
         assertThat(naming("RevealingCodes "))
-                .filteredOn(name -> !naming("CodePurpose.").contains(name))
+                .filteredOn(name -> !naming("CodePurpose.").contains(name)
+                        && !naming(".openForCustomer(").contains(name))
                 .containsExactly(
                         "ItemProofs", "OwnableItems", "PartPassports", "PassportSubjects", "ShowingFirstLabel");
+        assertThat(naming("SUPPLIED_ITEMS")).containsExactly("RevealingCodes");
         assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
     }
 

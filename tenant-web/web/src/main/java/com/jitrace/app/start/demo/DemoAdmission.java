@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -57,8 +58,10 @@ class DemoAdmission {
 
     void admitPartner(OrganisationId brand, OrganisationId partner, DemoJourney.ChainWait done) {
         proposeAndApprove(() -> admission.admitPartner(brand, partner), any -> true, done);
-        List<String> party =
-                List.of(organisations.findParty(partner, brand).orElseThrow().id());
+        List<String> party = List.of(organisations
+                .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
+                .orElseThrow()
+                .id());
         databases.of(brand, session -> {
             new PartnerRows(session).setReadsCodes(party, true);
             return true;
@@ -71,7 +74,10 @@ class DemoAdmission {
         if (accounts.as(login, () -> partners.admit("", form)) instanceof AdmittingPartners.Admitted admitted) {
             done.untilFinal(brand, admitted.submission());
         }
-        return organisations.findParty(partner, brand).orElseThrow().id();
+        return organisations
+                .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
+                .orElseThrow()
+                .id();
     }
 
     /** Signs no other proposal, because the demo may already be in use. */

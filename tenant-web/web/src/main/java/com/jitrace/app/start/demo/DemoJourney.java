@@ -21,6 +21,7 @@ import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.chain.entry.Act;
@@ -122,7 +123,7 @@ public class DemoJourney {
         String recalled =
                 persons.as("brand-admin@demo", () -> order(cast, products.get(1).id(), RECALLED_CODES, done));
         String distributor = organisations
-                .findParty(cast.distributor(), cast.brand())
+                .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id();
         Selection.Range delivered = new Selection.Range(ref, 0, 199);

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
@@ -75,13 +76,10 @@ public class DemoParts {
         DemoSupply.Way way = new DemoSupply.Way(
                 cast.distributor(),
                 organisations
-                        .findParty(cast.distributor(), cast.brand())
+                        .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                         .orElseThrow()
                         .id(),
-                organisations
-                        .findParty(cast.brand(), cast.brand())
-                        .orElseThrow()
-                        .id());
+                organisations.ownParty(cast.brand()).orElseThrow().id());
         DemoDesign.Products products =
                 persons.as("brand-admin@demo", () -> design.draw(cast, way.supplierParty(), done));
         List<String[]> bottles =

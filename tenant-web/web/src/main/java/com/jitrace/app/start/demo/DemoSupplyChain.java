@@ -1,17 +1,14 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Locale;
 import java.util.Set;
 
-/** Opens the demo's tiers, and ships one's goods to the next. */
+/** Opens the demo's tiers. */
 @ApplicationScoped
 class DemoSupplyChain {
     private final DemoAdmission admission;
@@ -45,18 +42,5 @@ class DemoSupplyChain {
         Product product = accounts.as(login, () -> makers.product(brand, 1, productName, done));
         String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
         return new DemoTier(brand, login, product, exports.lines(admin, ref, accounts::as, done));
-    }
-
-    void ship(DemoTier maker, DemoTier customer, DemoJourney.ChainWait done) {
-        OrganisationId buyer = customer.brand().id();
-        String party = admission.admit(customer.login(), buyer, maker.brand().id(), Preset.SUPPLIER, done);
-        accounts.as(customer.login(), () -> {
-            makers.buy(customer.brand(), party, maker.product(), customer.product(), done);
-            return true;
-        });
-        // the projection of its authorisation into the maker's database takes a moment
-        done.until(() -> accounts.as(maker.login(), () -> goods.supply(maker.codes(), admission.brandParty(buyer)))
-                instanceof Recorded.Waiting);
-        done.until(() -> accounts.as(maker.login(), goods::hasShipped));
     }
 }

@@ -13,7 +13,7 @@ class DemoTiers {
     private final DemoAccounts accounts;
     private final DemoTierGoods goods;
     private final DemoSupplyChain chain;
-    private final DemoForwarder forwarder;
+    private final DemoDeliveries deliveries;
     private final DemoWorkshop workshop;
 
     @Inject
@@ -21,10 +21,10 @@ class DemoTiers {
             DemoAccounts accounts,
             DemoTierGoods goods,
             DemoSupplyChain chain,
-            DemoForwarder forwarder,
+            DemoDeliveries deliveries,
             DemoWorkshop workshop) {
         this.workshop = workshop;
-        this.forwarder = forwarder;
+        this.deliveries = deliveries;
         this.chain = chain;
         this.accounts = accounts;
         this.goods = goods;
@@ -41,8 +41,8 @@ class DemoTiers {
         DemoTier bikes = chain.open(demo, "Bikes", "9527313", "City e-bike C1", done);
         // the first two batteries get the bad cells: one is built in at the works, the other by the workshop
         List<String> battery = batteries.codes();
-        supply(cells, batteries, cells.codes().subList(0, DemoTierGoods.SUPPLIED), done);
-        supply(batteries, bikes, List.of(battery.get(0), battery.get(2), battery.get(3)), done);
+        deliveries.supply(cells, batteries, cells.codes().subList(0, DemoTierGoods.SUPPLIED), done);
+        deliveries.supply(batteries, bikes, List.of(battery.get(0), battery.get(2), battery.get(3)), done);
         DemoJourney.move(
                 bikes.brand().id(),
                 accounts.as(bikes.login(), () -> goods.sell(bikes.codes().subList(0, 3))),
@@ -56,15 +56,5 @@ class DemoTiers {
         accounts.as(cells.login(), () -> goods.reportFirstLot(cells.product()));
         accounts.issueKeys(demo);
         DemoParts.add(demo, AFFECTED, bikes.rows().subList(0, 2));
-    }
-
-    private void supply(DemoTier maker, DemoTier customer, List<String> builtIn, DemoJourney.ChainWait done) {
-        chain.ship(maker, customer, done);
-        accounts.as(customer.login(), () -> {
-            done.until(forwarder::carry);
-            goods.receive(customer.brand().id(), maker.codes(), done);
-            goods.buildIn(customer.brand().id(), builtIn, customer.codes(), done);
-            return true;
-        });
     }
 }

@@ -377,7 +377,8 @@ class PartnershipsIT {
     @CsvSource(delimiter = '|', textBlock = """
         false | UPDATE partner SET reads_codes = TRUE                                    | has no right
         false | UPDATE print_order SET printer = (SELECT MAX(party_id) FROM partner WHERE reads_codes) | has no right
-        true  | UPDATE site SET region = 'IT-25'                                         | place of the sale""")
+        false | UPDATE supply_consent SET state = 'ALLOWED'                              | has no right
+            true  | UPDATE site SET region = 'IT-25'                                         | place of the sale""")
     void aLifeCatchesAPlantedFault(boolean atDistributor, String fault, String complaint) {
         Rivals own = new Rivals();
         RivalLife life = new RivalLife(own, 1);

@@ -65,6 +65,7 @@ final class RivalLife {
     private final Player shop;
     private final List<Player> players;
     private final String printOrder;
+    private final RivalSchemes schemes;
 
     RivalLife(Rivals rivals, long seed) {
         this.rivals = rivals;
@@ -88,6 +89,7 @@ final class RivalLife {
         rivals.first.approve(asked.getString("approval"));
         printOrder = "print-orders/" + asked.getString("id");
         printer.mayKnow().addAll(goods.codes().subList(ITEMS - 2, ITEMS));
+        schemes = new RivalSchemes(rivals, random, goods);
     }
 
     private static Stock stock(TestBrand brand, String distributor) {
@@ -121,10 +123,13 @@ final class RivalLife {
                         .expect(201);
             }
             begin();
+            schemes.supplyOnPaper();
             for (int step = 0; step < steps; step++) {
                 takeTurn(any(players), any(stocks));
             }
             stocks.forEach(this::sellAtOwnShop);
+            schemes.recallSuppliedGoods();
+            schemes.adoptASerial();
             APPLICATION.sendWebhooks();
             receivers.forEach(
                     (player, receiver) -> receiver.take().forEach(call -> check(player, "a webhook", call.body())));
@@ -207,6 +212,7 @@ final class RivalLife {
         String to = any(List.of(
                 stock.distributor(),
                 stock.brand().party,
+                rivals.second.party,
                 rivals.shop.party(),
                 rivals.printer.party(),
                 rivals.dismissed.party()));

@@ -9,9 +9,11 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Two brands that compete, and their partners. Only the first brand lets the shared distributor read codes. */
 final class Rivals {
@@ -27,6 +29,8 @@ final class Rivals {
         }
     }
 
+    record Offer(TestBrand brand, String party) {}
+
     final TestBrand first = TestBrand.fresh("First");
     final TestBrand second = TestBrand.fresh("Second");
     final Company distributor = admit(first.admin, form("DISTRIBUTOR"));
@@ -35,6 +39,8 @@ final class Rivals {
     final Company dismissed = admit(first.admin, form("SHOP"));
     final String distributorOfSecond = offer(second, distributor.person(), "DISTRIBUTOR");
     final Batch sentToDismissed = first.released(first.product("Old stock"), 2);
+
+    private @Nullable Offer unwanted;
 
     Rivals() {
         distributor.client().post("sites", site("Harbour", "DE-HH", OWN_GLN)).expect(200);
@@ -72,6 +78,19 @@ final class Rivals {
         return brand.admin
                 .record("tiers", form(preset).and("organisation", person.organisationId()))
                 .getString("party");
+    }
+
+    /** A third brand's offer to the distributor; it is made again after each time that it was declined. */
+    Offer unwantedOffer() {
+        if (unwanted == null) {
+            TestBrand third = TestBrand.fresh("Unwanted");
+            unwanted = new Offer(third, offer(third, distributor.person(), "DISTRIBUTOR"));
+        } else {
+            unwanted.brand()
+                    .admin
+                    .record("partners/" + unwanted.party() + "/authorisations", TestPartner.scope("receive"));
+        }
+        return unwanted;
     }
 
     void letReadCodes(Company partner) {

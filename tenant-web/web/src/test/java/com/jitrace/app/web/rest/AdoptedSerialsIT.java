@@ -218,7 +218,7 @@ class AdoptedSerialsIT {
         assertThat(refused.text()).contains("row 3", "row 4");
         assertThat(BRAND.admin.post("releases", Body.codes("007")).faults())
                 .as("two products have it")
-                .containsExactly("capture.mistyped");
+                .containsExactly("capture.ambiguous");
     }
 
     @Test

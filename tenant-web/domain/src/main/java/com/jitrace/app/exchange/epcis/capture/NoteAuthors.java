@@ -3,6 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +29,7 @@ class NoteAuthors {
     /** Its own party, else always the same of those that it has for its brands; empty while the network takes no notes. */
     Optional<String> of(OrganisationId self) {
         return areAllowed()
-                ? organisations.parties(self).stream()
+                ? organisations.parties(self, PartyScope.ACTIVE_OR_FORMER).stream()
                         .min(Comparator.comparing(
                                         (Party party) -> !party.tenant().equals(self))
                                 .thenComparing(Party::id))

@@ -14,7 +14,6 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -107,8 +106,7 @@ public class FollowingRecords implements EpcisTask {
         if (leaves.isEmpty()) {
             return true;
         }
-        Set<String> own =
-                organisations.parties(organisation).stream().map(Party::id).collect(Collectors.toSet());
+        Set<String> own = Set.copyOf(organisations.partyIds(organisation));
         Portion portion = unitOfWork.inDatabaseOf(organisation, session -> read(session, own, after));
         Map<String, RevealedCodes> revealed = reveal(organisation, portion);
         portion.entries().forEach(entry -> addSerials(entry, revealed));

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,6 +55,9 @@ class MappingContexts {
                 (brand, to) -> routes.computeIfAbsent(
                         brand.value() + to,
                         route -> partners.mayShip(
-                                organisations.findParty(self, brand).orElseThrow(), to)));
+                                organisations
+                                        .findParty(self, brand, PartyScope.NOT_DECLINED)
+                                        .orElseThrow(),
+                                to)));
     }
 }

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ final class TradeDirectory {
     TradeDirectory(Databases databases, Organisations organisations, Partners partners, OrganisationId self) {
         Function<Session, List<Site>> withGln = session ->
                 new SiteRows(session).where(Sql.of("closed = 0 AND copied = 0 AND gln <> ''"), Integer.MAX_VALUE);
-        for (Party party : organisations.parties(self)) {
+        for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             OrganisationId brand = party.tenant();
             List<Site> sites = partners.lasts(party) ? databases.read(brand, withGln) : List.of();
             if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {

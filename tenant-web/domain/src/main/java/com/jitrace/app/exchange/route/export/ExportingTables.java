@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -124,7 +125,7 @@ public class ExportingTables {
                 "SELECT p.gtin, p.name, b.ref FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
                 rows.stream().map(BatchRow::ref).collect(Collectors.toSet()));
         Map<String, List<String>> batches = new HashMap<>();
-        for (Party party : organisations.parties(unitOfWork.user().organisation())) {
+        for (Party party : organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)) {
             unitOfWork
                     .readDatabaseOf(
                             party.tenant(),

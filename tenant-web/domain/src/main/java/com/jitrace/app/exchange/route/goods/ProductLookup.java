@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public class ProductLookup {
     /** By GTIN, or by an SKU of its own catalogue. A dealer's SKUs are not those of its brands. */
     public Optional<Product> find(String number) {
         OrganisationId self = user.required().organisation();
-        return organisations.parties(self).stream()
+        return organisations.parties(self, PartyScope.ACTIVE_OR_OFFERED).stream()
                 .flatMap(party -> catalogue.withGtin(party.tenant(), number).stream())
                 .findFirst()
                 .or(() -> catalogue.withSku(self, number));

@@ -17,7 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Items that a manufacturer has taken over come back only when it ships them back. Otherwise they would be in stock twice. */
+/** Items that a manufacturer has taken over come back only when it ships them back, or their maker voids the supply. Otherwise they would be in stock twice. */
 @ApplicationScoped
 class SuppliedGoodsRule implements MovementRule {
     private final Databases databases;

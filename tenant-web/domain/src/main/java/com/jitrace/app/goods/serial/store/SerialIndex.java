@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -96,47 +97,106 @@ public class SerialIndex {
                                         }))));
     }
 
-    /** For an organisation, among the serials of its brands. One that fits several items is left out. Call it outside transactions. */
+    /** For an organisation, among the serials of its brands. One that is {@link #ambiguous} is left out. Call it outside transactions. */
     public Map<PrintedSerial, AdoptedItem> find(OrganisationId self, Set<PrintedSerial> serials) {
+        return matches(self, serials).entrySet().stream()
+                .filter(match -> match.getValue().size() == 1)
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, match -> match.getValue().getFirst()));
+    }
+
+    /** Those that fit several items equally well. */
+    public Set<PrintedSerial> ambiguous(OrganisationId self, Set<PrintedSerial> serials) {
+        return matches(self, serials).entrySet().stream()
+                .filter(match -> match.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private Map<PrintedSerial, List<AdoptedItem>> matches(OrganisationId self, Set<PrintedSerial> serials) {
         Map<PrintedSerial, List<AdoptedItem>> exact = new HashMap<>();
-        Map<PrintedSerial, List<AdoptedItem>> byText = new HashMap<>();
-        for (Party party : serials.isEmpty() ? List.<Party>of() : organisations.parties(self)) {
+        for (Party party :
+                serials.isEmpty() ? List.<Party>of() : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             for (IndexRows.Bound one : visible(party, serials)) {
                 AdoptedItem item = new AdoptedItem(party.tenant(), one.ref(), one.index());
                 exact.computeIfAbsent(one.serial(), first -> new ArrayList<>()).add(item);
             }
         }
-        exact.replaceAll((serial, items) -> serial.hasGtin() && items.size() > 1 ? nearest(self, items) : items);
-        exact.forEach((serial, items) -> byText.computeIfAbsent(
-                        new PrintedSerial("", serial.text()), first -> new ArrayList<>())
-                .addAll(items));
-        Map<PrintedSerial, AdoptedItem> found = new HashMap<>();
-        for (PrintedSerial serial : serials) {
-            List<AdoptedItem> items = exact.getOrDefault(serial, byText.getOrDefault(serial, List.of()));
-            if (items.size() == 1) {
-                found.put(serial, items.getFirst());
+        exact.replaceAll((serial, items) -> serial.hasGtin() ? originalOrStandIn(self, items) : items);
+        Map<String, List<AdoptedItem>> behindGtins = new HashMap<>();
+        exact.forEach((serial, items) -> {
+            if (serial.hasGtin()) {
+                behindGtins
+                        .computeIfAbsent(serial.text(), first -> new ArrayList<>())
+                        .addAll(items);
             }
-        }
-        return found;
+        });
+        return serials.stream().collect(Collectors.toMap(serial -> serial, serial -> {
+            List<AdoptedItem> items = exact.getOrDefault(serial, List.of());
+            return serial.hasGtin()
+                    ? items
+                    : withoutGtin(self, items, behindGtins.getOrDefault(serial.text(), List.of()));
+        }));
     }
 
-    /** Of a supplied item and its stand-in: the one that is on its way to the organisation, else its own, else the one that is not sold on. */
-    private List<AdoptedItem> nearest(OrganisationId self, List<AdoptedItem> items) {
-        return Stream.<Predicate<AdoptedItem>>of(
+    /** Only a supplied item and its stand-ins share a GTIN and a serial. */
+    private List<AdoptedItem> originalOrStandIn(OrganisationId self, List<AdoptedItem> items) {
+        return preferring(
+                items,
+                List.of(
                         item -> isComingTo(self, item),
+                        item -> isHeldBy(self, item),
                         item -> item.brand().equals(self),
-                        item -> !state(item.brand(), item).status().equals(ItemState.SOLD))
-                .map(wanted -> items.stream().filter(wanted).toList())
-                .filter(some -> !some.isEmpty())
-                .findFirst()
-                .orElse(items);
+                        item -> isOfVoidedSupply(self, item.brand(), item.ref(), item.index()),
+                        item -> !state(item.brand(), item).status().equals(ItemState.SOLD)));
+    }
+
+    /** Any brand can adopt a text without a GTIN, so it hides the same serial behind a GTIN only within that brand. */
+    private List<AdoptedItem> withoutGtin(OrganisationId self, List<AdoptedItem> alone, List<AdoptedItem> behindGtins) {
+        Stream<AdoptedItem> ofOtherBrands = behindGtins.stream()
+                .filter(item -> alone.stream().noneMatch(one -> one.brand().equals(item.brand())));
+        return preferring(
+                Stream.concat(alone.stream(), ofOtherBrands).toList(),
+                List.of(
+                        item -> organisations
+                                .findParty(self, item.brand(), PartyScope.ACTIVE)
+                                .isPresent(),
+                        item -> isHeldBy(self, item),
+                        item -> isComingTo(self, item),
+                        item -> !state(self, item).status().isEmpty()));
+    }
+
+    /** Applies each wish that some of the items meet, until they are of one brand. */
+    private static List<AdoptedItem> preferring(List<AdoptedItem> items, List<Predicate<AdoptedItem>> wishes) {
+        List<AdoptedItem> left = items;
+        for (Predicate<AdoptedItem> wish : wishes) {
+            if (left.size() > 1
+                    && left.stream().map(AdoptedItem::brand).distinct().count() > 1) {
+                List<AdoptedItem> some = left.stream().filter(wish).toList();
+                left = some.isEmpty() ? left : some;
+            }
+        }
+        return left;
+    }
+
+    private boolean isHeldBy(OrganisationId self, AdoptedItem item) {
+        ItemState state = state(self, item);
+        return state.status().equals(ItemState.RELEASED)
+                && state.addressee().isEmpty()
+                && organisations.partyIds(self).contains(state.custodian());
     }
 
     public boolean isComingTo(OrganisationId self, AdoptedItem item) {
         return organisations
-                .findParty(self, item.brand())
+                .findParty(self, item.brand(), PartyScope.NOT_DECLINED)
                 .map(Party::id)
                 .equals(Optional.of(state(self, item).addressee()));
+    }
+
+    /** Whether this organisation has supplied the item, and its maker has voided that. */
+    public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
+        List<String> parties = organisations.partyIds(self);
+        return databases.read(maker, session -> new SupplyLinks(session).isVoided(parties, ref, index));
     }
 
     private ItemState state(OrganisationId reader, AdoptedItem item) {
@@ -152,7 +212,7 @@ public class SerialIndex {
                                 SupplyLinks.ANY,
                                 List.of(ref),
                                 () -> Sql.of("SELECT ?", SupplyLinks.anyOf(ref)).number(session) == 1))
-                && organisations.parties(self).stream()
+                && organisations.parties(self, PartyScope.NOT_DECLINED).stream()
                         .anyMatch(party -> !party.tenant().equals(brand));
     }
 

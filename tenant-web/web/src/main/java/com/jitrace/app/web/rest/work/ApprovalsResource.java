@@ -51,7 +51,9 @@ public class ApprovalsResource {
             @Schema(description = "Milliseconds since 1970, or 0")
             long decidedAt,
 
-            @Schema(description = "job: or submission: and its id; empty while it waits and when it was declined")
+            @Schema(
+                    description =
+                            "What came of it, such as job: or submission: and its id; empty while it waits and when it was declined")
             String outcome) {
 
         static ApprovalAnswer of(ApprovalRequest request) {

@@ -167,7 +167,9 @@ class BrandToBrandIT {
     void aDistributorsCustomerGetsHoldsWordsAndRecallsAndSendsAClaim() {
         TestPartner dealer = CELLS.partner();
         dealer.holds(cells.all());
-        SupplyLine line = SupplyLine.approve(dealer.organisation, dealer.distributor, cells.gtin(), BIKES);
+        SupplyLine line = SupplyLine.wantedBy(BIKES, cells.gtin(), dealer.organisation, dealer.distributor)
+                .accepted()
+                .allowedBy(CELLS, cells.gtin());
         line.deliver(cells.codes().subList(3, 5));
 
         String minor = SupplyLine.notice(CELLS.admin, badLot, "MINOR");

@@ -26,29 +26,83 @@ import java.util.stream.Stream;
  *
  * @param party the supplier's at the customer
  */
-record SupplyLine(ApiClient sender, TestBrand customer, String party, String part) {
+public record SupplyLine(ApiClient sender, TestBrand customer, String party, String part) {
     static final String REGION = "DE-SN";
 
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    static SupplyLine approve(TestBrand maker, String gtin, TestBrand customer) {
-        return approve(maker.organisation, maker.admin, gtin, customer);
+    public static SupplyLine approve(TestBrand maker, String gtin, TestBrand customer) {
+        return wantedBy(customer, gtin, maker.organisation, maker.admin)
+                .accepted()
+                .allowedBy(maker, gtin);
     }
 
-    static SupplyLine approve(TestOrganisation supplier, ApiClient sender, String gtin, TestBrand customer) {
-        if (APPLICATION
-                .the(Organisations.class)
-                .findParty(supplier.id(), customer.organisation.id())
-                .isEmpty()) {
+    /** Only the customer's side: it offers a partnership, and approves the GTIN. */
+    public static SupplyLine wantedBy(TestBrand customer, String gtin, TestOrganisation supplier, ApiClient sender) {
+        if (sender.list("partnerships").stream()
+                .noneMatch(one -> one.getString("brand").equals(customer.organisation.name()))) {
             admit(customer, supplier, "SUPPLIER");
         }
-        SupplyLine line = new SupplyLine(
-                sender, customer, supplier.party(customer.organisation), customer.product("Bought part"));
+        return wantedBy(customer, gtin, supplier.party(customer.organisation), sender);
+    }
+
+    /** The same for a supplier that has this party already. */
+    public static SupplyLine wantedBy(TestBrand customer, String gtin, String party, ApiClient sender) {
+        SupplyLine line = new SupplyLine(sender, customer, party, customer.product("Bought part"));
         customer.admin
                 .post("parts/" + line.part, Body.of("tracing", "PIECE").and("characteristics", List.of()))
                 .expect(200);
         line.grant(100_000, gtin).expect(200);
         return line;
+    }
+
+    public SupplyLine accepted() {
+        sender.post("partnerships/" + party + "/acceptances", Body.EMPTY).expect(204);
+        APPLICATION.settle();
+        return this;
+    }
+
+    public SupplyLine allowedBy(TestBrand maker, String gtin) {
+        maker.approve(ask(maker, gtin, "/grants"));
+        return this;
+    }
+
+    public void voidedBy(TestBrand maker, String gtin) {
+        maker.approve(ask(maker, gtin, "/voidings"));
+    }
+
+    /** Returns the id of the request for approval. */
+    String ask(TestBrand maker, String gtin, String what) {
+        return maker.admin
+                .post(consentPath(maker, gtin) + what, Body.EMPTY)
+                .expect(202)
+                .object()
+                .getString("approval");
+    }
+
+    String consentPath(TestBrand maker, String gtin) {
+        return "supply-consents/" + consent(maker, gtin).getString("id");
+    }
+
+    /** This line as the maker's list has it. */
+    public JsonObject consent(TestBrand maker, String gtin) {
+        String supplier = APPLICATION
+                .the(Organisations.class)
+                .partyById(party)
+                .flatMap(one -> APPLICATION.the(Organisations.class).find(one.organisation()))
+                .orElseThrow()
+                .name();
+        return maker.admin.list("supply-consents").stream()
+                .filter(one -> List.of(one.getString("gtin"), one.getString("customer"), one.getString("sender"))
+                        .equals(List.of(gtin, customer.organisation.name(), supplier)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The customer recalls its part number. */
+    public void recall() {
+        customer.approved(
+                "recalls", Body.of("product", part).and("reason", "Burns").and("remedy", "Return it"));
     }
 
     /** Returns the partner's party. */
@@ -68,11 +122,11 @@ record SupplyLine(ApiClient sender, TestBrand customer, String party, String par
                 Body.of("party", party).and("product", part).and("codes", codes).and("sources", List.of(gtins)));
     }
 
-    Reply send(Body goods) {
+    public Reply send(Body goods) {
         return sender.post("shipments", goods.and("to", customer.party).in(REGION));
     }
 
-    void ship(Body goods) {
+    public void ship(Body goods) {
         sender.certified(send(goods));
         assertThat(newest().getString("stage")).as(() -> newest().toString()).isEqualTo("SHIPPED");
     }

@@ -1,0 +1,44 @@
+package com.jitrace.app.goods.supplied;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Voids the pairings in a maker's open database, and finds those that stand. A party is the sender's at the customer. */
+@Dependent
+public class SupplyLinkRepository {
+    private final Session session;
+    private final ReadModel model;
+
+    @Inject
+    SupplyLinkRepository(Session session, ReadModel model) {
+        this.session = session;
+        this.model = model;
+    }
+
+    /** The batches of a product from which this party has supplied items, unless that was voided. */
+    public List<String> standingBatches(String party, String productId) {
+        return Sql.of("SELECT DISTINCT ref FROM supply_link WHERE party = ? AND voided_at = 0", party)
+                .texts(session)
+                .stream()
+                .filter(ref -> model.batch(session, ref)
+                        .filter(batch -> batch.productId().equals(productId))
+                        .isPresent())
+                .toList();
+    }
+
+    public void voidAll(String party, String ref, long now) {
+        Sql.of("UPDATE supply_link SET voided_at = ? WHERE party = ? AND ref = ? AND voided_at = 0", now, party, ref)
+                .execute(session);
+    }
+
+    /** Empty if it was voided. */
+    public Optional<Pairing> standing(String standInRef) {
+        return Sql.of("SELECT * FROM supply_link WHERE stand_in_ref = ? AND voided_at = 0", standInRef)
+                .first(session, Pairing::read);
+    }
+}

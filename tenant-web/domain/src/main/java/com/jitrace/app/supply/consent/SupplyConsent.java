@@ -1,0 +1,114 @@
+package com.jitrace.app.supply.consent;
+
+import com.jitrace.app.organisation.credential.Secrets;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.List;
+
+/** A maker's decision on one product, sender and customer. The party is the sender's at the customer, so it names both. */
+@Entity
+@Table(name = "supply_consent")
+public class SupplyConsent {
+    public static final List<String> EXPORTED_TABLES = List.of("supply_consent");
+
+    /** The REST API uses the names. */
+    public enum SupplyConsentState {
+        REQUESTED,
+        /** It was supplied before consent was needed, and goes on until the maker decides. */
+        UNCONFIRMED,
+        ALLOWED,
+        ENDED,
+        /** Ended, and what was supplied no longer counts as supplied. */
+        VOIDED;
+
+        public boolean permitsSupplies() {
+            return this == UNCONFIRMED || this == ALLOWED;
+        }
+
+        public boolean hasEnded() {
+            return this == ENDED || this == VOIDED;
+        }
+    }
+
+    @Id
+    private String id;
+
+    private String party;
+    private String productId;
+
+    @Enumerated(EnumType.STRING)
+    private SupplyConsentState state;
+
+    private String approval;
+    private boolean supplied;
+    private long changedAt;
+    private long recalledAt;
+
+    @SuppressWarnings("NullAway.Init")
+    protected SupplyConsent() {}
+
+    /** The migration computes the same. */
+    static String idOf(String party, String productId) {
+        return Secrets.sha256(party + productId).substring(0, 32);
+    }
+
+    /** Only the newest request can be approved. */
+    void await(String request) {
+        approval = request;
+    }
+
+    void change(SupplyConsentState next, long now) {
+        state = next;
+        approval = "";
+        supplied = supplied && next != SupplyConsentState.VOIDED;
+        changedAt = now;
+    }
+
+    void markSupplied() {
+        supplied = true;
+    }
+
+    void markRecalled(long at) {
+        supplied = true;
+        recalledAt = Math.max(recalledAt, at);
+    }
+
+    public String getId() {
+        return id;
+    }
+
+    public String getParty() {
+        return party;
+    }
+
+    public String getProductId() {
+        return productId;
+    }
+
+    public SupplyConsentState getState() {
+        return state;
+    }
+
+    /** The newest request for approval, which may have been declined; "" if there is none. */
+    String getApproval() {
+        return approval;
+    }
+
+    /** Whether there is a supply that can be voided. */
+    public boolean isSupplied() {
+        return supplied;
+    }
+
+    /** Milliseconds since 1970. */
+    public long getChangedAt() {
+        return changedAt;
+    }
+
+    /** When the customer, or one of its own, last recalled supplied items; 0 if never. */
+    public long getRecalledAt() {
+        return recalledAt;
+    }
+}

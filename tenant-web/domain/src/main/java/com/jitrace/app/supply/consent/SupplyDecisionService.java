@@ -1,0 +1,83 @@
+package com.jitrace.app.supply.consent;
+
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinksChanged;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.Decidable;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Carries out a maker's decision on a consent, in a transaction on its database. */
+@ApplicationScoped
+class SupplyDecisionService {
+    private final UnitOfWork unitOfWork;
+    private final SupplyConsentRepository consents;
+    private final SupplyLinkRepository links;
+    private final Events events;
+    private final SecurityLog log;
+
+    @Inject
+    SupplyDecisionService(
+            UnitOfWork unitOfWork,
+            SupplyConsentRepository consents,
+            SupplyLinkRepository links,
+            Events events,
+            SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.consents = consents;
+        this.links = links;
+        this.events = events;
+        this.log = log;
+    }
+
+    Decidable.Execution allow(ApprovalRequest request) {
+        return execute(
+                request,
+                consent -> change(
+                        consent, SupplyConsentState.ALLOWED, SecurityEvent.Kind.SUPPLY_ALLOWED, request.subject()));
+    }
+
+    Decidable.Execution voidSupply(ApprovalRequest request) {
+        return execute(request, consent -> {
+            for (String ref : links.standingBatches(consent.getParty(), consent.getProductId())) {
+                links.voidAll(consent.getParty(), ref, unitOfWork.now());
+                events.publish(new SupplyLinksChanged(unitOfWork.newId(), ref));
+            }
+            change(consent, SupplyConsentState.VOIDED, SecurityEvent.Kind.SUPPLY_VOIDED, request.subject());
+        });
+    }
+
+    /** Also withdraws a request for approval. */
+    void end(String id, String summary) {
+        SupplyConsent consent = consents.lock(id).orElseThrow();
+        if (consent.getState().hasEnded()) {
+            consent.await("");
+        } else {
+            change(consent, SupplyConsentState.ENDED, SecurityEvent.Kind.SUPPLY_ENDED, summary);
+        }
+    }
+
+    private Decidable.Execution execute(ApprovalRequest request, Consumer<SupplyConsent> decision) {
+        SupplyConsent consent = consents.lock(request.content().text(SupplyConsentService.CONSENT))
+                .orElseThrow();
+        if (!consent.getApproval().equals(request.id())) {
+            return new Decidable.Hindered("supply.consent-overtaken", List.of());
+        }
+        decision.accept(consent);
+        return new Decidable.Executed("supply-consent:" + consent.getId());
+    }
+
+    private void change(SupplyConsent consent, SupplyConsentState next, SecurityEvent.Kind kind, String summary) {
+        consent.change(next, unitOfWork.now());
+        log.recordInTransaction(unitOfWork.user(), kind, summary);
+        events.publish(
+                new SupplyConsentChanged(unitOfWork.newId(), consent.getId(), consent.getParty(), next, summary));
+    }
+}

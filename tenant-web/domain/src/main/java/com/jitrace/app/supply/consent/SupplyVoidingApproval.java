@@ -1,0 +1,36 @@
+package com.jitrace.app.supply.consent;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.Decidable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Voiding takes a customer's recall off the items' pages, so a second administrator approves it, like the lifting of a recall. */
+@ApplicationScoped
+class SupplyVoidingApproval implements Decidable.WithRepositories {
+    static final String KIND = "supply.void";
+
+    private final SupplyDecisionService decisions;
+
+    @Inject
+    SupplyVoidingApproval(SupplyDecisionService decisions) {
+        this.decisions = decisions;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> deciders() {
+        return Set.of(Role.BRAND_ADMIN);
+    }
+
+    @Override
+    public Execution execute(ApprovalRequest request) {
+        return decisions.voidSupply(request);
+    }
+}

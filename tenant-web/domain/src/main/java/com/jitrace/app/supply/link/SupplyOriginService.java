@@ -1,0 +1,98 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Follows stand-ins back to the goods whose labels they carry. Call it outside transactions. */
+@ApplicationScoped
+public class SupplyOriginService {
+    /**
+     * Supplied items as their maker knows them.
+     *
+     * @param party the sender's at the customer
+     */
+    public record SuppliedItems(String party, IssuedBatch batch, BitSet items) {}
+
+    private record Origin(String party, IssuedBatch batch) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final CodeLookup codeLookup;
+    private final SupplyOriginQueries origins;
+    private final SupplyLinkRepository links;
+
+    @Inject
+    SupplyOriginService(
+            Databases databases,
+            Organisations organisations,
+            CodeLookup codeLookup,
+            SupplyOriginQueries origins,
+            SupplyLinkRepository links) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.codeLookup = codeLookup;
+        this.origins = origins;
+        this.links = links;
+    }
+
+    /** This batch and, for bought goods, that of each brand before; the first maker's comes last. */
+    List<IssuedBatch> withOriginals(String ref) {
+        return Stream.iterate(
+                        codeLookup.findBatch(ref),
+                        Optional::isPresent,
+                        batch -> batch.flatMap(this::origin).map(Origin::batch))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Whether goods of this batch's product that this party has supplied were, in some tier, of the other product. */
+    boolean hasSupplied(String party, IssuedBatch batch, String originalProductId) {
+        return databases.readOnly(batch.brand(), () -> links.standingBatches(party, batch.productId())).stream()
+                .flatMap(ref -> withOriginals(ref).stream())
+                .anyMatch(original -> original.productId().equals(originalProductId));
+    }
+
+    /** The originals of these items in each tier, as far as their supplies stand; none for items that are no stand-ins. */
+    public List<SuppliedItems> originalsOf(String ref, BitSet items) {
+        return Stream.iterate(
+                        directOriginalsOf(ref, items),
+                        Optional::isPresent,
+                        found -> found.flatMap(
+                                some -> directOriginalsOf(some.batch().ref(), some.items())))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<SuppliedItems> directOriginalsOf(String ref, BitSet standIns) {
+        return codeLookup
+                .findBatch(ref)
+                .flatMap(this::origin)
+                .flatMap(origin -> databases
+                        .readOnly(origin.batch().brand(), () -> links.standing(ref))
+                        .map(pairs -> {
+                            BitSet paired = pairs.standInsOf(any -> true);
+                            paired.and(standIns);
+                            return new SuppliedItems(origin.party(), origin.batch(), pairs.originalsOf(paired));
+                        }))
+                .filter(found -> !found.items().isEmpty());
+    }
+
+    private Optional<Origin> origin(IssuedBatch standIns) {
+        return databases
+                .readOnly(standIns.brand(), () -> origins.supplierOf(standIns.ref()))
+                .flatMap(organisations::partyById)
+                .flatMap(supplier -> databases
+                        .readOnly(supplier.organisation(), () -> origins.originalOf(standIns.ref()))
+                        .flatMap(codeLookup::findBatch)
+                        .map(batch -> new Origin(supplier.id(), batch)));
+    }
+}

@@ -1,0 +1,93 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
+import com.jitrace.app.supply.consent.SupplyRequestService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides whether a sender may supply goods: it needs an active partnership with the customer, and their makers' consent. Call it outside transactions. */
+@ApplicationScoped
+class SupplyPermissionService {
+    private final Organisations organisations;
+    private final Partnerships partnerships;
+    private final SupplyOriginService origins;
+    private final SupplyRequestService requests;
+
+    @Inject
+    SupplyPermissionService(
+            Organisations organisations,
+            Partnerships partnerships,
+            SupplyOriginService origins,
+            SupplyRequestService requests) {
+        this.organisations = organisations;
+        this.partnerships = partnerships;
+        this.origins = origins;
+        this.requests = requests;
+    }
+
+    Party supplier(Action.Supply supply) {
+        return organisations.partyById(supply.party()).orElseThrow();
+    }
+
+    String customerName(Party supplier) {
+        return organisations.find(supplier.tenant()).orElseThrow().name();
+    }
+
+    Optional<Refusal> partnershipRefusal(Party supplier) {
+        return switch (organisations.hasEnded(supplier.tenant())
+                ? PartnershipState.ENDED
+                : partnerships.state(supplier)) {
+            case ACTIVE -> Optional.empty();
+            case OFFERED -> Optional.of(new Refusal("", "supply.not-accepted"));
+            case ENDED -> Optional.of(new Refusal("", "partners.not-for-shipping"));
+        };
+    }
+
+    /** A maker that was never asked is asked now. */
+    List<Refusal> consentRefusals(Party supplier, List<String> refs) {
+        return refs.stream()
+                .distinct()
+                .flatMap(ref -> consentRefusal(supplier, ref).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Goods that are sold on carry the codes of their first maker, so each brand that had them decides. */
+    private Optional<Refusal> consentRefusal(Party supplier, String ref) {
+        List<Refusal> refusals = new ArrayList<>();
+        List<IssuedBatch> tiers = origins.withOriginals(ref);
+        for (IssuedBatch batch : tiers) {
+            SupplyConsentState state = requests.request(
+                    batch.brand(),
+                    supplier.id(),
+                    batch.productId(),
+                    () -> origins.hasSupplied(supplier.id(), tiers.getFirst(), batch.productId()));
+            if (!state.permitsSupplies()) {
+                refusals.add(new Refusal(
+                                batch.gtin().value(),
+                                state.hasEnded() ? "supply.consent-ended" : "supply.needs-consent")
+                        .withArguments(
+                                organisations.find(batch.brand()).orElseThrow().name()));
+            }
+        }
+        return refusals.stream().findFirst();
+    }
+
+    /** From now on the makers of these batches can void the supply. */
+    void noteSupply(Party supplier, List<String> refs) {
+        refs.stream()
+                .distinct()
+                .map(ref -> origins.withOriginals(ref).getFirst())
+                .forEach(batch -> requests.noteSupply(batch.brand(), supplier.id(), batch.productId()));
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.supply.consent.SupplyRequestService;
+import com.jitrace.app.supply.link.SupplyOriginService;
+import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.projection.Projector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Tells each maker whose pages a manufacturer's recall of supplied parts turns red. */
+@ApplicationScoped
+class CustomerRecallListener implements Subscriber {
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Projector projector;
+    private final CustomerRecallQueries recalls;
+    private final SupplyOriginService origins;
+    private final SupplyRequestService requests;
+
+    @Inject
+    CustomerRecallListener(
+            Databases databases,
+            Organisations organisations,
+            Projector projector,
+            CustomerRecallQueries recalls,
+            SupplyOriginService origins,
+            SupplyRequestService requests) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.projector = projector;
+        this.recalls = recalls;
+        this.origins = origins;
+        this.requests = requests;
+    }
+
+    @Override
+    public String name() {
+        return "customer-recalls";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("entry.recall");
+    }
+
+    @Override
+    public Result handle(OrganisationId customer, StoredEvent event) {
+        EntryCertified entry = event.as(EntryCertified.class);
+        if (organisations
+                .ownParty(customer)
+                .filter(own -> own.id().equals(entry.author()))
+                .isPresent()) {
+            // a read model that is being rebuilt would not have the recall
+            projector.follow(customer);
+            for (RecallCoverage recall : databases.readOnly(customer, () -> recalls.publishedAt(entry.blockTime()))) {
+                recall.items()
+                        .forEach((ref, items) -> origins.originalsOf(ref, items)
+                                .forEach(some -> requests.noteRecall(
+                                        some.batch().brand(),
+                                        some.party(),
+                                        some.batch().productId(),
+                                        entry.blockTime())));
+            }
+        }
+        return Result.DONE;
+    }
+}

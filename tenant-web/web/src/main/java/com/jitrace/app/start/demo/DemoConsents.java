@@ -1,0 +1,51 @@
+package com.jitrace.app.start.demo;
+
+import com.jitrace.app.governance.tier.WorkingForBrands;
+import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.supply.consent.SupplyConsent;
+import com.jitrace.app.supply.consent.SupplyConsentService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Lets a maker of the demo supply its product by the normal steps. */
+@ApplicationScoped
+class DemoConsents {
+    private final DemoAccounts accounts;
+    private final WorkingForBrands working;
+    private final SupplyConsentService consents;
+    private final TwoPersons twoPersons;
+
+    @Inject
+    DemoConsents(
+            DemoAccounts accounts, WorkingForBrands working, SupplyConsentService consents, TwoPersons twoPersons) {
+        this.accounts = accounts;
+        this.working = working;
+        this.consents = consents;
+        this.twoPersons = twoPersons;
+    }
+
+    /** @param party the maker's at its customer, which has approved the product */
+    void give(DemoTier maker, String party, DemoJourney.ChainWait done) {
+        SupplyConsentService.Outcome outcome = accounts.as(maker.login(), () -> {
+            working.accept(party);
+            done.until(() -> find(party).isPresent());
+            return consents.askToAllow(find(party).orElseThrow());
+        });
+        if (outcome instanceof SupplyConsentService.Asked asked) {
+            TwoPersons.Decision decision =
+                    accounts.as(maker.login().replace("@", "-2@"), () -> twoPersons.decide(asked.approval(), true));
+            if (!(decision instanceof TwoPersons.Decided)) {
+                throw new IllegalStateException("the demo's supply was not allowed: " + decision);
+            }
+        }
+    }
+
+    private Optional<String> find(String party) {
+        return consents.list(0, Integer.MAX_VALUE).stream()
+                .map(SupplyConsentService.ListedConsent::consent)
+                .filter(consent -> consent.getParty().equals(party))
+                .map(SupplyConsent::getId)
+                .findFirst();
+    }
+}

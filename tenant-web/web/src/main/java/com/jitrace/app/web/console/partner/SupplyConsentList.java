@@ -1,0 +1,82 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.supply.consent.SupplyConsent;
+import com.jitrace.app.supply.consent.SupplyConsentService;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Shows who supplies the brand's products to manufacturers or asks to, and takes its decisions. */
+@Named
+@RequestScoped
+public class SupplyConsentList {
+    private final SupplyConsentService consents;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable List<SupplyConsentService.ListedConsent> rows;
+
+    @Inject
+    SupplyConsentList(SupplyConsentService consents, Here here, Shell shell) {
+        this.consents = consents;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<SupplyConsentService.ListedConsent> rows() {
+        if (rows == null) {
+            rows = consents.list(0, Integer.MAX_VALUE);
+        }
+        return rows;
+    }
+
+    public String state(SupplyConsentService.ListedConsent row) {
+        return shell.say("supply-consent.state." + row.consent().getState());
+    }
+
+    /** The style of the state's tag. */
+    public String look(SupplyConsentService.ListedConsent row) {
+        return switch (row.consent().getState()) {
+            case REQUESTED, UNCONFIRMED -> "waiting";
+            case ALLOWED -> "final";
+            case ENDED, VOIDED -> "gone";
+        };
+    }
+
+    public boolean awaitsApproval(SupplyConsentService.ListedConsent row) {
+        return row.approval().isPresent();
+    }
+
+    public boolean canBeAllowed(SupplyConsentService.ListedConsent row) {
+        return !awaitsApproval(row) && row.consent().getState() != SupplyConsent.SupplyConsentState.ALLOWED;
+    }
+
+    public boolean canBeEnded(SupplyConsentService.ListedConsent row) {
+        return !row.consent().getState().hasEnded();
+    }
+
+    public @Nullable String allowSupply(String id) {
+        return tell(consents.askToAllow(id));
+    }
+
+    public @Nullable String voidSupply(String id) {
+        return tell(consents.askToVoid(id));
+    }
+
+    public @Nullable String endSupply(String id) {
+        return consents.end(id)
+                ? shell.go(here.again(), "supply-consent.ended")
+                : shell.refuse(shell.say("supply-consent.unknown"));
+    }
+
+    private @Nullable String tell(SupplyConsentService.Outcome outcome) {
+        return switch (outcome) {
+            case SupplyConsentService.Asked asked -> shell.go(here.again(), "code-access.asked");
+            case SupplyConsentService.NotAsked not -> shell.refuse(shell.say(not.code()));
+            case SupplyConsentService.Unknown unknown -> shell.refuse(shell.say("supply-consent.unknown"));
+        };
+    }
+}
