@@ -14,15 +14,19 @@ import java.util.stream.Stream;
  * A list of countries and regions as a person types it: by names in any language or by codes, with commas between them.
  *
  * @param codes ISO 3166-1 and 3166-2, or "*" for everywhere
- * @param unread the words that name no area, or several
+ * @param unread the words that name no area, or several; reading stops after the first 20
  */
 public record TypedAreas(Set<String> codes, List<String> unread) {
     private static final Pattern CODE = Pattern.compile("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?");
     private static final int STATES_FROM_CODES = 3;
+    private static final int UNREAD_MAX = 20;
 
     public static TypedAreas read(String typed) {
         TypedAreas areas = new TypedAreas(new TreeSet<>(), new ArrayList<>());
         for (String part : Spelling.plain(typed).split("[;、\\n]", -1)) {
+            if (areas.hasEnoughUnread()) {
+                break;
+            }
             // "Hamburg, Germany" is one region, and must not become the whole country
             if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1)) {
                 areas.add(part.strip());
@@ -32,13 +36,19 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 Stream.of(part.split(",", -1))
                         .map(String::strip)
                         .filter(one -> !one.isEmpty())
+                        .takeWhile(one -> !areas.hasEnoughUnread())
                         .forEach(areas::add);
             }
         }
         if (areas.codes.contains("*") && areas.codes.size() > 1) {
             areas.unread.add("*");
         }
-        return new TypedAreas(Set.copyOf(areas.codes), List.copyOf(areas.unread));
+        return new TypedAreas(
+                Set.copyOf(areas.codes), areas.unread.stream().limit(UNREAD_MAX).toList());
+    }
+
+    private boolean hasEnoughUnread() {
+        return unread.size() >= UNREAD_MAX;
     }
 
     /** "CA, AZ, CO" are the codes of three countries too, but hardly mean them. */

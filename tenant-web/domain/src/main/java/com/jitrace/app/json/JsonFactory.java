@@ -7,6 +7,8 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.util.Collection;
@@ -19,6 +21,7 @@ import java.util.Map;
 public final class JsonFactory {
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
     private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
+    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
     private JsonFactory() {}
 
@@ -34,7 +37,7 @@ public final class JsonFactory {
         return BUILDERS.createArrayBuilder(values);
     }
 
-    /** Throws {@link jakarta.json.JsonException} for what is no JSON object. */
+    /** Throws {@link jakarta.json.JsonException} for what is no JSON object. Text from outside passes {@link JsonInput} first. */
     public static JsonObject read(String json) {
         try (JsonReader reader = READERS.createReader(new StringReader(json))) {
             return reader.readObject();
@@ -44,5 +47,9 @@ public final class JsonFactory {
     /** A reader of UTF-8, closed by the caller. */
     public static JsonReader reader(InputStream json) {
         return READERS.createReader(json);
+    }
+
+    static JsonParser parser(InputStream json) {
+        return PARSERS.createParser(json);
     }
 }

@@ -55,15 +55,31 @@ public final class Slots {
 
     /** For work that throws checked exceptions. Throws {@link Busy} when no slot becomes free in time. */
     public Slot take() {
-        if (!isTaken()) {
+        return take(1);
+    }
+
+    /** Takes several slots, all or none. */
+    Slot take(int slots) {
+        if (!areTaken(slots)) {
             throw new Busy(count, waitMillisMax);
         }
-        return free::release;
+        return () -> free.release(slots);
+    }
+
+    /** The same without a limit for the wait; throws {@link Busy} only when the thread is interrupted. */
+    Slot await(int slots) {
+        try {
+            free.acquire(slots);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Busy(count, waitMillisMax);
+        }
+        return () -> free.release(slots);
     }
 
     /** The same for callers that have an answer of their own for a busy server: empty when no slot becomes free in time. */
     public <T> Optional<T> tryWork(Supplier<T> work) {
-        if (!isTaken()) {
+        if (!areTaken(1)) {
             return Optional.empty();
         }
         try {
@@ -97,9 +113,9 @@ public final class Slots {
         return free.getQueueLength();
     }
 
-    private boolean isTaken() {
+    private boolean areTaken(int slots) {
         try {
-            return free.getQueueLength() < WAITING_MAX && free.tryAcquire(waitMillisMax, TimeUnit.MILLISECONDS);
+            return free.getQueueLength() < WAITING_MAX && free.tryAcquire(slots, waitMillisMax, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

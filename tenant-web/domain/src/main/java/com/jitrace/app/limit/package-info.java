@@ -1,4 +1,4 @@
-/** Lets only some requests at a time do work that takes much memory; knows nothing of JiTrace.
+/** Bounds the memory that requests take, each alone and all together; knows nothing of JiTrace.
  *
  * <p>use case → <b>limit</b> → expensive step
  */

@@ -3,8 +3,10 @@ package com.jitrace.app.table;
 import static javax.xml.stream.XMLStreamConstants.CHARACTERS;
 import static javax.xml.stream.XMLStreamConstants.END_ELEMENT;
 import static javax.xml.stream.XMLStreamConstants.ENTITY_REFERENCE;
+import static javax.xml.stream.XMLStreamConstants.PROCESSING_INSTRUCTION;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
+import com.jitrace.app.limit.XmlNames;
 import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,6 +32,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the library a copy of a workbook with nothing but its values and formats. The library has no limits of its own: it takes as much memory as
@@ -53,7 +56,7 @@ public final class BoundedWorkbook {
     private static final long PLACES_MAX = 200_000_000;
 
     private static final String RELATIONSHIPS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-    private static final Set<String> OF_CELLS = Set.of("row", "c", "v", "is", "si", "r", "t");
+    private static final Set<String> OF_CELLS = Set.of("row", "c", "v", "is", "r", "t");
 
     /** The elements that are copied, by their parent. */
     private static final Map<String, Set<String>> KEPT = Map.ofEntries(
@@ -64,7 +67,6 @@ public final class BoundedWorkbook {
             Map.entry("styleSheet", Set.of("numFmts", "cellXfs")),
             Map.entry("numFmts", Set.of("numFmt")),
             Map.entry("cellXfs", Set.of("xf")),
-            Map.entry("sst", Set.of("si")),
             Map.entry("si", Set.of("t", "r")),
             Map.entry("r", Set.of("t")),
             Map.entry("worksheet", Set.of("sheetData", "mergeCells")),
@@ -75,11 +77,12 @@ public final class BoundedWorkbook {
             Map.entry("is", Set.of("t", "r")));
 
     private final UnpackedBytes unpacked = new UnpackedBytes(UNPACKED_BYTES_MAX);
+    private final XmlNames names = new XmlNames();
     private final SheetLayouts layouts;
+    private final SharedTexts shared;
     private final int sharedMax;
     private int parts;
     private int declarations;
-    private int shared;
     private int highestShared = -1;
     private long places;
     private boolean hasSheet;
@@ -94,7 +97,8 @@ public final class BoundedWorkbook {
     private String cellType = "";
     private boolean cellHasFormula;
 
-    private BoundedWorkbook(int sharedMax, SheetLayouts layouts) {
+    private BoundedWorkbook(int sharedMax, SheetLayouts layouts, SharedTexts shared) {
+        this.shared = shared;
         this.sharedMax = sharedMax;
         this.layouts = layouts;
     }
@@ -104,12 +108,17 @@ public final class BoundedWorkbook {
      *
      * @param sharedMax most texts that cells share
      * @param layouts takes what the copy leaves out
+     * @param shared takes the texts that cells share
      */
-    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts)
+    static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts, SharedTexts shared)
             throws IOException, XMLStreamException, UnreadableTable {
+        ZipDirectory.requireSmall(file);
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        BoundedWorkbook found = new BoundedWorkbook(sharedMax, layouts);
-        try (ZipFile from = ZipFile.builder().setByteArray(file).get();
+        BoundedWorkbook found = new BoundedWorkbook(sharedMax, layouts, shared);
+        try (ZipFile from = ZipFile.builder()
+                        .setByteArray(file)
+                        .setIgnoreLocalFileHeader(true)
+                        .get();
                 ZipOutputStream to = new ZipOutputStream(copy)) {
             to.setLevel(Deflater.BEST_SPEED);
             for (ZipArchiveEntry entry : Collections.list(from.getEntries())) {
@@ -122,7 +131,7 @@ public final class BoundedWorkbook {
         if (!found.hasSheet) {
             throw new UnreadableTable("table.other-format");
         }
-        within(found.highestShared, found.shared - 1L, "number of a shared text");
+        within(found.highestShared, shared.size() - 1L, "number of a shared text");
         return new ReadableWorkbook(
                 new ByteArrayInputStream(copy.toByteArray()), new ReadingOptions(found.hasStyles, true));
     }
@@ -149,11 +158,14 @@ public final class BoundedWorkbook {
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         XMLStreamReader in = factory.createXMLStreamReader(unpacked);
         XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(to);
-        int event = in.next();
+        int event = next(in);
         while (event != START_ELEMENT) {
-            event = in.next();
+            event = next(in);
         }
-        if (KEPT.containsKey(in.getLocalName())) {
+        if (in.getLocalName().equals("sst")) {
+            takeSharedTexts(in);
+            out.writeEmptyElement("sst");
+        } else if (KEPT.containsKey(in.getLocalName())) {
             element(in, out);
         } else {
             out.writeEmptyElement("other"); // a sheet that is a chart reads as one without rows
@@ -161,6 +173,34 @@ public final class BoundedWorkbook {
         out.writeEndDocument();
         out.flush();
         to.flush();
+    }
+
+    private void takeSharedTexts(XMLStreamReader in) throws XMLStreamException {
+        for (int event = next(in); event != END_ELEMENT; event = next(in)) {
+            if (event == START_ELEMENT && in.getLocalName().equals("si")) {
+                StringBuilder text = new StringBuilder();
+                collectText(in, text);
+                shared.add(text.toString());
+                within(shared.size(), sharedMax, "shared texts");
+                within(shared.characters(), Spreadsheet.TABLE_BYTES_MAX, "characters of shared texts");
+            } else if (event == START_ELEMENT) {
+                skip(in);
+            }
+        }
+    }
+
+    /** A shared text may consist of runs with different fonts. */
+    private void collectText(XMLStreamReader in, StringBuilder text) throws XMLStreamException {
+        String name = in.getLocalName();
+        for (int event = next(in); event != END_ELEMENT; event = next(in)) {
+            if (event == START_ELEMENT && KEPT.getOrDefault(name, Set.of()).contains(in.getLocalName())) {
+                collectText(in, text);
+            } else if (event == START_ELEMENT) {
+                skip(in);
+            } else if (event == CHARACTERS && name.equals("t")) {
+                within(text.append(in.getText()).length(), CELL_CHARACTERS_MAX, "characters in a cell");
+            }
+        }
     }
 
     private void element(XMLStreamReader in, XMLStreamWriter out) throws XMLStreamException {
@@ -188,7 +228,10 @@ public final class BoundedWorkbook {
         } else if (name.equals("v") && cellType.equals("n")) {
             within(text.length(), NUMBER_CHARACTERS_MAX, "characters of a number");
         } else if (name.equals("v") && cellType.equals("s") && !text.isEmpty()) {
-            highestShared = Math.max(highestShared, Integer.parseInt(text.toString()));
+            int number = Integer.parseInt(text.toString());
+            highestShared = Math.max(highestShared, number);
+            out.writeCharacters(SharedTexts.reference(number));
+            text.setLength(0);
         }
         out.writeCharacters(counted(text.toString()));
         out.writeEndElement();
@@ -213,10 +256,6 @@ public final class BoundedWorkbook {
                     layouts.noteComputedOnOpening();
                 }
             }
-            case "si" -> {
-                within(++shared, sharedMax, "shared texts");
-                cellCharacters = 0;
-            }
             case "row" -> {
                 places += widest;
                 within(places, PLACES_MAX, "cells, empty ones included");
@@ -240,7 +279,7 @@ public final class BoundedWorkbook {
         }
     }
 
-    /** The library knows neither the namespace of strict workbooks nor their dates, which are ISO 8601 texts. */
+    /** The library knows neither the namespace of strict workbooks nor their dates, which are ISO 8601 texts. It gets no shared texts. */
     private void attributes(String element, XMLStreamReader in, XMLStreamWriter out) throws XMLStreamException {
         for (int i = 0; i < in.getAttributeCount(); i++) {
             String name = in.getAttributeLocalName(i);
@@ -248,7 +287,7 @@ public final class BoundedWorkbook {
             if (element.equals("sheet") && name.equals("id")) {
                 out.writeNamespace("r", RELATIONSHIPS);
                 out.writeAttribute("r", RELATIONSHIPS, name, counted(value));
-            } else if (element.equals("c") && name.equals("t") && value.equals("d")) {
+            } else if (element.equals("c") && name.equals("t") && (value.equals("d") || value.equals("s"))) {
                 out.writeAttribute(name, "str");
             } else if (Objects.requireNonNullElse(in.getAttributeNamespace(i), "")
                     .isEmpty()) {
@@ -277,8 +316,32 @@ public final class BoundedWorkbook {
         int event = in.next();
         if (event == ENTITY_REFERENCE) {
             throw new XMLStreamException("an entity is not resolved: " + in.getLocalName());
+        } else if (event == START_ELEMENT) {
+            countNames(in);
+        } else if (event == PROCESSING_INSTRUCTION) {
+            countName(in.getPITarget());
         }
         return event;
+    }
+
+    private void countNames(XMLStreamReader in) throws XMLStreamException {
+        countName(qualified(in.getPrefix(), in.getLocalName()));
+        for (int i = 0; i < in.getAttributeCount(); i++) {
+            countName(qualified(in.getAttributePrefix(i), in.getAttributeLocalName(i)));
+        }
+        for (int i = 0; i < in.getNamespaceCount(); i++) {
+            countName(in.getNamespacePrefix(i) + "=" + in.getNamespaceURI(i));
+        }
+    }
+
+    private static String qualified(@Nullable String prefix, String name) {
+        return prefix == null || prefix.isEmpty() ? name : prefix + ":" + name;
+    }
+
+    private void countName(String name) throws XMLStreamException {
+        if (!names.admit(name)) {
+            throw new XMLStreamException("too many different names");
+        }
     }
 
     /** Only attributes without a namespace count, as in the copy. */

@@ -2,12 +2,16 @@ package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Collects the rows of a sheet that have a value, and finds the table among them. */
 final class Grid {
@@ -16,6 +20,12 @@ final class Grid {
 
     /** The last row of a spreadsheet. */
     private static final int LINE_MAX = 1 << 20;
+
+    /** A row with more texts of its own is packed into one string. */
+    private static final int OWN_TEXTS_MAX = 3;
+
+    /** A longer cell is neither a column's name nor a key. */
+    private static final int SIGN_CHARACTERS_MAX = 2_000;
 
     private static final Set<String> TOTALS =
             Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtergebnis", "totale", "合计", "总计");
@@ -28,6 +38,7 @@ final class Grid {
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Integer> lines = new ArrayList<>();
     private final List<Sentence> notes = new ArrayList<>();
+    private final Map<Integer, Integer> namesByRow = new HashMap<>();
     private int widest;
 
     /** @param placed whether cells know their column; in a text, a row of another length may have shifted */
@@ -50,19 +61,31 @@ final class Grid {
         if ((long) widest * rows.size() > TableKind.CELLS_MAX) {
             throw new UnreadableTable("table.too-many-rows", TableKind.CELLS_MAX / widest);
         }
-        rows.add(sharingTexts(
-                cells.stream().limit(kind.columnsMax()).map(Grid::tidy).toList(), rows));
+        rows.add(compact(cells.stream().limit(kind.columnsMax()).map(Grid::tidy).toList(), rows));
         lines.add(Math.max(line, lines.isEmpty() ? 1 : lines.getLast() + 1));
     }
 
-    /** Lots, places and cases repeat from row to row, and then take memory only once. */
-    static List<String> sharingTexts(List<String> cells, List<List<String>> above) {
+    /** A row in little memory. Lots, places and cases repeat from row to row, and are then kept only once. */
+    static List<String> compact(List<String> cells, List<List<String>> above) {
         String[] shared = cells.toArray(String[]::new);
-        for (int column = 0; column < shared.length && !above.isEmpty(); column++) {
-            String same = Table.cell(above.getLast(), column);
-            shared[column] = same.equals(shared[column]) ? same : shared[column];
+        List<String> previous = above.isEmpty() ? List.of() : above.getLast();
+        int own = 0;
+        for (int column = 0; column < shared.length; column++) {
+            String same = Table.cell(previous, column);
+            if (shared[column].isEmpty()) {
+                shared[column] = "";
+            } else if (same.equals(shared[column])) {
+                shared[column] = same;
+                own += previous instanceof PackedTexts ? 1 : 0; // which gives a new string each time
+            } else {
+                own++;
+            }
         }
-        return List.of(shared);
+        return own > OWN_TEXTS_MAX ? new PackedTexts(cells) : List.of(shared);
+    }
+
+    TableKind kind() {
+        return kind;
     }
 
     int size() {
@@ -113,14 +136,22 @@ final class Grid {
     }
 
     private int likeness(int row) {
-        int names = (int) rows.get(row).stream().filter(kind.isColumn()).count();
-        boolean aboveKey =
-                names > 0 && row + 1 < rows.size() && rows.get(row + 1).stream().anyMatch(kind.isKey());
+        int names = namesByRow.computeIfAbsent(
+                row, any -> (int) signs(rows.get(row)).filter(kind.isColumn()).count());
+        boolean aboveKey = names > 0 && row + 1 < rows.size() && hasKey(rows.get(row + 1));
         return 2 * names + (aboveKey ? 1 : 0);
     }
 
     private boolean isData(int row) {
-        return likeness(row) == 0 && rows.get(row).stream().anyMatch(kind.isKey());
+        return likeness(row) == 0 && hasKey(rows.get(row));
+    }
+
+    private boolean hasKey(List<String> row) {
+        return signs(row).anyMatch(kind.isKey());
+    }
+
+    private static Stream<String> signs(List<String> row) {
+        return row.stream().filter(cell -> cell.length() <= SIGN_CHARACTERS_MAX);
     }
 
     private int headerRow() {
@@ -168,7 +199,7 @@ final class Grid {
     }
 
     private boolean isTotal(List<String> row) {
-        return row.stream().noneMatch(kind.isKey())
+        return !hasKey(row)
                 && row.stream()
                         .filter(cell -> !cell.isEmpty())
                         .limit(1)
@@ -184,10 +215,27 @@ final class Grid {
     }
 
     static List<String> sized(List<String> row, int width) {
-        return row.size() == width
-                ? row
-                : IntStream.range(0, width)
-                        .mapToObj(column -> Table.cell(row, column))
-                        .toList();
+        return row.size() == width ? row : new SizedRow(row, width);
+    }
+
+    /** A row that is cut or filled up to a width, without a copy of its cells. */
+    private static final class SizedRow extends AbstractList<String> {
+        private final List<String> row;
+        private final int width;
+
+        SizedRow(List<String> row, int width) {
+            this.row = row;
+            this.width = width;
+        }
+
+        @Override
+        public String get(int column) {
+            return Table.cell(row, Objects.checkIndex(column, width));
+        }
+
+        @Override
+        public int size() {
+            return width;
+        }
     }
 }

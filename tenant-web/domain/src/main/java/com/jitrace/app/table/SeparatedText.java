@@ -1,8 +1,14 @@
 package com.jitrace.app.table;
 
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
@@ -19,18 +25,40 @@ final class SeparatedText {
 
     static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
         Grid grid = new Grid(kind, false);
-        String text = TextEncoding.decode(bytes, grid::note);
-        Matcher declared = DECLARED.matcher(text);
-        if (declared.lookingAt()) {
-            fill(grid, text.substring(declared.end()), declared.group(1).charAt(0), Integer.MAX_VALUE);
-        } else {
-            fill(
-                    grid,
-                    text,
-                    separator(text.substring(0, Math.min(text.length(), SAMPLE_CHARACTERS_MAX)), kind),
-                    Integer.MAX_VALUE);
+        Charset charset = TextEncoding.charsetOf(bytes, grid::note);
+        try {
+            String sample = sample(text(bytes, charset));
+            Reader text = text(bytes, charset);
+            Matcher declared = DECLARED.matcher(sample);
+            if (declared.lookingAt()) {
+                text.skip(declared.end());
+                fill(grid, text, declared.group(1).charAt(0), Integer.MAX_VALUE);
+            } else {
+                fill(grid, text, separator(sample, kind), Integer.MAX_VALUE);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the bytes are in memory", e);
         }
         return grid;
+    }
+
+    /** Without the byte order mark. */
+    private static Reader text(byte[] bytes, Charset charset) throws IOException {
+        Reader text = new BufferedReader(new InputStreamReader(new ByteArrayInputStream(bytes), charset));
+        text.mark(1);
+        if (text.read() != '\uFEFF') {
+            text.reset();
+        }
+        return text;
+    }
+
+    private static String sample(Reader text) throws IOException {
+        CharBuffer sample = CharBuffer.allocate(SAMPLE_CHARACTERS_MAX);
+        int read = 0;
+        while (read >= 0 && sample.hasRemaining()) {
+            read = text.read(sample);
+        }
+        return sample.flip().toString();
     }
 
     private static char separator(String sample, TableKind kind) {
@@ -51,29 +79,31 @@ final class SeparatedText {
                 new TableKind(kind.bytesMax(), kind.rowsMax(), SAMPLE_CHARACTERS_MAX, kind.isColumn(), kind.isKey()),
                 false);
         try {
-            fill(grid, sample, separator, Grid.HEAD_ROWS_MAX);
+            fill(grid, new StringReader(sample), separator, Grid.HEAD_ROWS_MAX);
             return grid.likeness();
         } catch (UnreadableTable further) {
             return grid.likeness(); // of the rows before the fault, which the whole reading reports
         }
     }
 
-    private static void fill(Grid grid, String text, char separator, int rowsMax) throws UnreadableTable {
+    private static void fill(Grid grid, Reader text, char separator, int rowsMax) throws UnreadableTable {
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(separator)
                 .setIgnoreSurroundingSpaces(separator != '\t')
                 .get();
+        RowCharacters counted = new RowCharacters(text, separator);
         int line = 0;
-        try (CSVParser parser = CSVParser.parse(text, format)) {
+        try (CSVParser parser = CSVParser.parse(counted, format)) {
             for (CSVRecord row : parser) {
-                grid.add(++line, Arrays.asList(row.values()));
+                counted.nextRow();
+                grid.add(++line, row.stream().map(CsvLine::unguarded).toList());
                 if (grid.size() > rowsMax) {
                     return;
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new UnreadableTable("table.quote", line + 1);
+            throw counted.fault(line + 1, grid.kind());
         }
     }
 }

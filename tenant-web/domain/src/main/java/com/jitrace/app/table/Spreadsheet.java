@@ -46,11 +46,13 @@ public final class Spreadsheet {
 
     private final ReadableWorkbook workbook;
     private final SheetLayouts layouts;
+    private final SharedTexts shared;
     private final TableKind kind;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
     private int bytesLeft = TABLE_BYTES_MAX;
 
-    private Spreadsheet(ReadableWorkbook workbook, SheetLayouts layouts, TableKind kind) {
+    private Spreadsheet(ReadableWorkbook workbook, SheetLayouts layouts, SharedTexts shared, TableKind kind) {
+        this.shared = shared;
         this.layouts = layouts;
         this.workbook = workbook;
         this.kind = kind;
@@ -64,9 +66,10 @@ public final class Spreadsheet {
     /** The first of the sheets that look most like a table of this kind. */
     static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
         SheetLayouts layouts = new SheetLayouts();
+        SharedTexts shared = new SharedTexts();
         try (ReadableWorkbook workbook = BoundedWorkbook.open(
-                bytes, Math.min(TableKind.CELLS_MAX, (kind.rowsMax() + 1) * kind.columnsMax()), layouts)) {
-            return new Spreadsheet(workbook, layouts, kind).best();
+                bytes, Math.min(TableKind.CELLS_MAX, (kind.rowsMax() + 1) * kind.columnsMax()), layouts, shared)) {
+            return new Spreadsheet(workbook, layouts, shared, kind).best();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds
             throw new UnreadableTable("table.workbook", TABLE_BYTES_MAX >> 20);
@@ -158,7 +161,7 @@ public final class Spreadsheet {
         } else if (cell.getValue() instanceof Boolean yes) {
             return yes ? "TRUE" : "FALSE";
         }
-        return ESCAPE.matcher(Objects.requireNonNullElse(cell.getRawValue(), ""))
+        return ESCAPE.matcher(shared.resolve(Objects.requireNonNullElse(cell.getRawValue(), "")))
                 .replaceAll(one -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(one.group(1), 16))));
     }
 

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +29,8 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
 
     /** Marks a note in the stored text; no cell has this character. */
     private static final String NOTE = "\u0001";
+
+    private static final int PIECE_CHARACTERS = 16 << 10;
 
     private static final Pattern ERROR =
             Pattern.compile("#(N/A|NV|(DIV/0|VALUE|WERT|REF|BEZUG|NUM|ZAHL|NULL|SPILL|CALC)!|NAME\\?)");
@@ -111,12 +114,18 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
 
     /** The form in which a table is stored: CSV with each row in its line, and the notes at the end. */
     public String text() {
+        // in pieces, because one growing buffer would take up to three times the memory of the text
+        StringJoiner pieces = new StringJoiner("");
         StringBuilder out = new StringBuilder();
         try (CSVPrinter printer = new CSVPrinter(out, CSVFormat.RFC4180)) {
             printer.printRecord(header);
             for (int i = 0; i < rows.size(); i++) {
                 out.append("\n".repeat(lines.get(i) - (i == 0 ? 1 : lines.get(i - 1)) - 1));
                 printer.printRecord(rows.get(i));
+                if (out.length() > PIECE_CHARACTERS) {
+                    pieces.add(out);
+                    out.setLength(0);
+                }
             }
             for (Sentence note : notes) {
                 printer.printRecord(Stream.concat(Stream.of(NOTE, note.key()), note.arguments().stream())
@@ -125,7 +134,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
         } catch (IOException e) {
             throw new UncheckedIOException("a string takes everything", e);
         }
-        return out.toString();
+        return pieces.add(out).toString();
     }
 
     /** Reads what {@link #text} wrote. */
@@ -140,7 +149,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                     notes.add(new Sentence(cells.get(1), cells.subList(2, cells.size())));
                 } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
                         && !text.startsWith("\r", (int) line.getCharacterPosition())) {
-                    rows.add(Grid.sharingTexts(cells, rows));
+                    rows.add(Grid.compact(cells, rows));
                     lines.add((int) line.getRecordNumber());
                 }
             }

@@ -4,7 +4,10 @@ import com.jitrace.app.limit.Slots;
 
 /** The places for reading and checking large tables. */
 public final class TableSlots {
-    /** Tables that are in memory at the same time; a full one takes about 100 MB with its checks. */
+    /** What is reserved for a table with its checks. */
+    public static final long TABLE_HEAP_BYTES = 128L << 20;
+
+    /** Tables that requests have in memory at the same time. */
     private static final int TABLES_MAX = 2;
 
     private static final long WAIT_MILLIS_MAX = 10_000;

@@ -2,11 +2,11 @@ package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,32 +25,52 @@ public final class TextEncoding {
 
     private static final Pattern HAN_WORD = Pattern.compile("\\p{IsHan}{2}|(?<![A-Za-z])\\p{IsHan}(?![A-Za-z])");
     private static final Pattern SAMPLE = Pattern.compile("\\w{0,20}\\P{ASCII}\\p{L}{0,20}");
+    private static final Pattern LOST_LETTER = Pattern.compile("\uFFFD");
+    private static final Pattern LINE_END = Pattern.compile("\r\n?|\n");
 
     private TextEncoding() {}
 
-    static String decode(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTable {
+    /** The encoding in which the whole file is well-formed text. */
+    static Charset charsetOf(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTable {
         String head = head(bytes);
         if (Stream.of("\u00D0\u00CF\u0011", "%PDF", "<?xml", "<html", "\u0089PNG", "\u00FF\u00D8", "\u001F\u008B")
                 .anyMatch(head::startsWith)) {
             throw new UnreadableTable("table.other-format");
         }
 
-        Optional<String> read = strictly(bytes, unicodeOf(bytes));
-        if (read.isEmpty() && !head.startsWith("\u00EF\u00BB\u00BF")) {
-            read = strictly(bytes, CHINESE)
-                    .filter(text -> HAN_WORD.matcher(text).find() && hasCommonHan(bytes))
-                    .or(() -> strictly(bytes, WESTERN)
-                            .filter(text -> !NOT_WESTERN.matcher(text).find()));
-            read.flatMap(text -> SAMPLE.matcher(text).results().findFirst())
+        // one buffer for all attempts; none of these encodings has more characters than bytes
+        CharBuffer text = CharBuffer.allocate(bytes.length);
+        Charset charset = unicodeOf(bytes);
+        if (!decodes(bytes, charset, text)) {
+            charset = codePageOf(bytes, text);
+            SAMPLE.matcher(text)
+                    .results()
+                    .findFirst()
                     .ifPresent(sample -> notes.accept(Sentence.of("table.code-page", sample.group())));
         }
-        String text = read.filter(one -> one.indexOf(0) < 0).orElseThrow(() -> new UnreadableTable("table.encoding"));
-        int lost = text.indexOf('\uFFFD');
-        if (lost >= 0) {
-            throw new UnreadableTable(
-                    "table.lost-letters", text.substring(0, lost + 1).lines().count());
+        if (text.chars().anyMatch(c -> c == 0)) {
+            throw new UnreadableTable("table.encoding");
         }
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        Matcher lost = LOST_LETTER.matcher(text);
+        if (lost.find()) {
+            throw new UnreadableTable(
+                    "table.lost-letters",
+                    LINE_END.matcher(text).region(0, lost.start()).results().count() + 1);
+        }
+        return charset;
+    }
+
+    /** Leaves the text in the buffer. */
+    private static Charset codePageOf(byte[] bytes, CharBuffer text) throws UnreadableTable {
+        if (!head(bytes).startsWith("\u00EF\u00BB\u00BF")) {
+            if (decodes(bytes, CHINESE, text) && HAN_WORD.matcher(text).find() && hasCommonHan(bytes)) {
+                return CHINESE;
+            }
+            if (decodes(bytes, WESTERN, text) && !NOT_WESTERN.matcher(text).find()) {
+                return WESTERN;
+            }
+        }
+        throw new UnreadableTable("table.encoding");
     }
 
     /** UTF-16 if the first bytes show it, else UTF-8. */
@@ -81,12 +101,11 @@ public final class TextEncoding {
         return common * 3 >= all * 2 && (beyondKorean || all < 8);
     }
 
-    private static Optional<String> strictly(byte[] bytes, Charset charset) {
-        try {
-            return Optional.of(
-                    charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException other) {
-            return Optional.empty();
-        }
+    private static boolean decodes(byte[] bytes, Charset charset, CharBuffer into) {
+        boolean whole = charset.newDecoder()
+                .decode(ByteBuffer.wrap(bytes), into.clear(), true)
+                .isUnderflow();
+        into.flip();
+        return whole;
     }
 }

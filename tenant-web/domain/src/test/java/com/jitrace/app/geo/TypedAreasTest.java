@@ -2,8 +2,10 @@ package com.jitrace.app.geo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,5 +40,13 @@ class TypedAreasTest {
             })
     void whatNamesNoPlaceOrSeveralIsNotGuessed(String typed, String unread) {
         assertThat(TypedAreas.read(typed).unread()).containsExactly(unread);
+    }
+
+    @Test
+    void readingStopsAfterSomeUnknownPlaces() {
+        for (String between : List.of(";", ",")) {
+            assertThat(TypedAreas.read(("Atlantis" + between).repeat(60_000) + "Hamburg"))
+                    .isEqualTo(new TypedAreas(Set.of(), Collections.nCopies(20, "Atlantis")));
+        }
     }
 }

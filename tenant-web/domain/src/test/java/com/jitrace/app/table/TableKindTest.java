@@ -134,6 +134,31 @@ class TableKindTest {
     }
 
     @Test
+    void aLongRowIsRefusedWithItsCause() {
+        TableKind large = new TableKind(TableKind.BYTES_MAX, 100, 10, KIND.isColumn(), KIND.isKey());
+        Map.of(
+                        "a,".repeat(600_000),
+                        "table.too-many-columns [2, 10]",
+                        "K1," + "a".repeat(1_100_000),
+                        "table.long-row [2, 1000000]",
+                        "K1,\"a\n" + "K2,b\n".repeat(300_000),
+                        "table.quote [2]")
+                .forEach((row, cause) -> assertThatThrownBy(
+                                () -> large.read(("code,name\n" + row).getBytes(StandardCharsets.UTF_8)))
+                        .hasMessage(cause));
+    }
+
+    @Test
+    void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTable {
+        Table table = KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(table.rows())
+                .containsExactly(
+                        List.of("K1", "酒", "", "xy", "1", "2", ""), List.of("K2", "酒", "z", "xy", "1", "", ""));
+        assertThat(Table.parse(table.text())).isEqualTo(table);
+    }
+
+    @Test
     void aZipFileWithoutSheetsHasAnotherFormat() {
         assertThatThrownBy(() -> KIND.read(SomeWorkbooks.of(Map.of("content.xml", "<document-content/>"))))
                 .hasMessageContaining("table.other-format");

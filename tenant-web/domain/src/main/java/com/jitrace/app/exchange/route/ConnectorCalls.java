@@ -2,6 +2,8 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.extension.ConnectorDescription;
 import com.jitrace.app.extension.InstalledConnectors;
+import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.ConnectorSetting;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,6 +18,11 @@ import java.util.stream.Stream;
 /** Calls a route's connector, which gets only the settings that it has declared. */
 @ApplicationScoped
 public class ConnectorCalls {
+    private static final int HEAP_BYTES_PER_BYTE = 64;
+
+    /** The shipped connectors stop before they take more. */
+    private static final long HEAP_BYTES_MAX = 96L << 20;
+
     private final InstalledConnectors connectors;
 
     @Inject
@@ -30,6 +37,14 @@ public class ConnectorCalls {
     /** @throws RouteFailure with the connector's own sentence, or if it is broken */
     public <C extends Connector, T> T call(Route route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
         return call(route.connector(), route::setting, kind, call);
+    }
+
+    /** The same for a call that parses a file or an answer of so many bytes; throws {@link com.jitrace.app.limit.Busy}. */
+    public <C extends Connector, T> T read(
+            Route route, Class<C> kind, int bytes, BiFunction<C, Map<String, String>, T> call) {
+        try (Slots.Slot memory = ReadingMemory.reserve(Math.min(HEAP_BYTES_MAX, (long) bytes * HEAP_BYTES_PER_BYTE))) {
+            return call(route, kind, call);
+        }
     }
 
     /** What the connector says against these settings. */

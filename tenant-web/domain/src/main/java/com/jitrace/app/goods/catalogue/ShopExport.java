@@ -33,6 +33,10 @@ final class ShopExport {
     private static final Set<String> VARIANT_PICTURES = Set.of("variantimage", "variantimageurl");
     private static final Set<String> FAULTS_OF_SIZE = Set.of("table.too-large", "table.too-many-rows");
     private static final int ROWS_MAX = 10_000;
+
+    /** Of one description. The parser may make a dozen elements for each. */
+    private static final int TAGS_MAX = 10_000;
+
     private static final String BLOCKS = "p, div, li, tr, br, h1, h2, h3, h4, h5, h6";
     private static final Pattern TAG =
             Pattern.compile("</(p|div|li|b|strong|em|span|h[1-6])>|<br ?/?>", Pattern.CASE_INSENSITIVE);
@@ -212,6 +216,9 @@ final class ShopExport {
 
     /** One line for each paragraph. WooCommerce writes a line break as a backslash and n. */
     private static String plainText(String html) {
+        if (html.chars().filter(c -> c == '<').count() > TAGS_MAX) {
+            return html; // which is too long for a description
+        }
         Element body = Jsoup.parseBodyFragment(html.replace("\\n", "\n")).body();
         body.select(BLOCKS).forEach(block -> block.prependText("\n").appendText("\n"));
         body.select("td, th").forEach(cell -> cell.appendText(" "));

@@ -8,28 +8,20 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.importing.ImportingFiles;
-import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.Corrections;
-import com.jitrace.app.table.CsvLine;
-import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.InputStream;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The steps of {@link ImportingFiles} as programs and routes know them for movements: by fields and row numbers, with the faulty rows as a file. */
 @ApplicationScoped
@@ -124,41 +116,21 @@ public class ImportingMovements {
                 : new ImportOutcome.Unknown();
     }
 
-    /** The faulty rows as CSV with the problems; after the commit, the rows that it left out. The export is written to the security log. */
-    public Optional<String> badRows(String id) {
-        return Optional.of(id).filter(this::isKnown).flatMap(files::checkAgain).map(preview -> {
-            Table table = preview.check().file().table();
+    /**
+     * The faulty rows as CSV with the problems; after the commit, the rows that it left out. The export is written to the security log. The caller
+     * closes the stream.
+     */
+    public Optional<InputStream> badRows(String id) {
+        if (!isKnown(id)) {
+            return Optional.empty();
+        }
+        return files.checkAgain(id, preview -> {
             log.record(
                     unitOfWork.user(),
                     SecurityEvent.Kind.EXPORT,
                     "bad-rows.csv " + preview.file().fileHash());
-            StringBuilder out = new StringBuilder(line(table, table.header(), "row", "problem", "suggestion"));
-            Map<Integer, List<FieldFault>> byLine =
-                    preview.check().faults().stream().collect(Collectors.groupingBy(FieldFault::line));
-            for (int row : preview.file().stage() == StagedFile.Stage.OPEN
-                    ? preview.check().faultyRows()
-                    : preview.file().leftOut()) {
-                List<String> cells = table.rows().get(row - 1);
-                List<FieldFault> faults = byLine.getOrDefault(table.line(row), List.of());
-                faults.forEach(fault -> out.append(line(
-                        table,
-                        cells,
-                        String.valueOf(row),
-                        fault.why().in(Texts.in(Language.ENGLISH)),
-                        fault.suggestion())));
-                if (faults.isEmpty()) {
-                    out.append(line(table, cells, String.valueOf(row), "", ""));
-                }
-            }
-            return out.toString();
+            return BadRowsFile.of(preview);
         });
-    }
-
-    private static String line(Table table, List<String> row, String... more) {
-        List<String> cells = new ArrayList<>(row);
-        cells.addAll(Collections.nCopies(Math.max(0, table.header().size() - row.size()), ""));
-        cells.addAll(List.of(more));
-        return CsvLine.of(cells);
     }
 
     private boolean isKnown(String id) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.limit.Busy;
 import com.jitrace.app.limit.Slots;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Color;
@@ -55,7 +56,7 @@ record Redrawn(byte[] jpeg, int width, int height) {
 
     /**
      * Redraws an upload; empty when it is not a complete JPEG, PNG or WebP picture within the limits. Call it outside transactions: it waits for a
-     * slot and throws {@link com.jitrace.app.limit.Busy} when there is none.
+     * slot and throws {@link Busy} when there is none.
      */
     static Optional<Redrawn> of(byte[] upload) {
         Optional<Format> format = format(upload);
@@ -84,14 +85,14 @@ record Redrawn(byte[] jpeg, int width, int height) {
 
     private static Optional<Redrawn> redraw(byte[] upload, Format format, Optional<JpegHeader> header, long pixelsMax) {
         try {
-            Optional<BufferedImage> decoded = SampledPicture.read(upload, reader(format), pixelsMax);
-            if (decoded.isEmpty()) {
-                return Optional.empty();
-            }
-            BufferedImage upright =
-                    header.map(known -> known.turn(decoded.get())).orElseGet(decoded::get);
-            BufferedImage flat = flat(upright, SIDE_PIXELS_MAX);
-            return Optional.of(new Redrawn(jpeg(flat, JPEG_QUALITY), flat.getWidth(), flat.getHeight()));
+            return SampledPicture.read(upload, reader(format), pixelsMax, decoded -> {
+                // turned when it is small, because turning makes a copy
+                BufferedImage small = scaled(decoded, SIDE_PIXELS_MAX);
+                BufferedImage flat = flat(header.map(known -> known.turn(small)).orElse(small));
+                return new Redrawn(jpeg(flat, JPEG_QUALITY), flat.getWidth(), flat.getHeight());
+            });
+        } catch (Busy busy) {
+            throw busy;
         } catch (IOException | RuntimeException damaged) {
             // decoders throw many kinds of exceptions for damaged files; each of them means "not a picture"
             return Optional.empty();
@@ -103,17 +104,21 @@ record Redrawn(byte[] jpeg, int width, int height) {
         try {
             BufferedImage whole =
                     Thumbnails.of(new ByteArrayInputStream(jpeg)).scale(1).asBufferedImage();
-            byte[] small = jpeg(flat(whole, SMALL_SIDE_PIXELS_MAX), SMALL_JPEG_QUALITY);
+            byte[] small = jpeg(flat(scaled(whole, SMALL_SIDE_PIXELS_MAX)), SMALL_JPEG_QUALITY);
             return small.length < jpeg.length ? small : jpeg;
         } catch (IOException e) {
             throw new IllegalStateException("a picture that was drawn here cannot be read", e);
         }
     }
 
-    /** The picture on a white background, scaled down to the largest side. */
-    private static BufferedImage flat(BufferedImage picture, int sidePixelsMax) throws IOException {
+    /** The picture scaled down to the largest side. */
+    private static BufferedImage scaled(BufferedImage picture, int sidePixelsMax) throws IOException {
         double scale = Math.min(1.0, (double) sidePixelsMax / Math.max(picture.getWidth(), picture.getHeight()));
-        BufferedImage small = Thumbnails.of(picture).scale(scale).asBufferedImage();
+        return Thumbnails.of(picture).scale(scale).asBufferedImage();
+    }
+
+    /** The picture on a white background. */
+    private static BufferedImage flat(BufferedImage small) {
         BufferedImage flat = new BufferedImage(small.getWidth(), small.getHeight(), BufferedImage.TYPE_INT_RGB);
         Graphics2D paper = flat.createGraphics();
         try {

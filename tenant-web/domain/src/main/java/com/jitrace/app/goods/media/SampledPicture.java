@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.Slots;
+import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Transparency;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_ColorSpace;
@@ -25,30 +28,55 @@ final class SampledPicture {
     /** Largest side of the result in pixels: enough for a smooth picture of a third of it. */
     static final int SIDE_PIXELS_MAX = 3 * Redrawn.SIDE_PIXELS_MAX;
 
-    /** Most memory of the result; pictures can have up to 8 bytes for each pixel. */
-    static final int BYTES_MAX = 32 << 20;
+    /** Most memory of the result; pictures can have up to 8 bytes for each pixel. A small heap leaves room for its copies. */
+    static final int BYTES_MAX = Math.clamp(ReadingMemory.bytes() / 5, 8 << 20, 32 << 20);
 
     /** Largest side of an upload in pixels, as in JPEG. The decoders have whole rows in memory. */
     private static final int UPLOAD_SIDE_PIXELS_MAX = 65_535;
 
+    /** A decoder may keep objects for each small part of a file, which take so many times its bytes. */
+    private static final int METADATA_FACTOR = 6;
+
     private SampledPicture() {}
 
-    /** Empty when the header tells of more than {@code pixelsMax} pixels. Ends the reader. */
-    static Optional<BufferedImage> read(byte[] upload, ImageReader reader, long pixelsMax) throws IOException {
-        try (ImageInputStream in = ImageIO.createImageInputStream(new ByteArrayInputStream(upload))) {
+    /** Makes something small of the decoded picture. */
+    @FunctionalInterface
+    interface Reduction<T> {
+        T of(BufferedImage sampled) throws IOException;
+    }
+
+    /**
+     * Decodes and reduces a picture when there is memory for that; throws {@link com.jitrace.app.limit.Busy}. Empty when the header tells of more than
+     * {@code pixelsMax} pixels. Ends the reader.
+     */
+    static <T> Optional<T> read(byte[] upload, ImageReader reader, long pixelsMax, Reduction<T> reduction)
+            throws IOException {
+        try (ImageInputStream in = reader.getOriginatingProvider() instanceof WebPImageReaderSpi
+                ? new BoundedWebp(upload)
+                : ImageIO.createImageInputStream(new ByteArrayInputStream(upload))) {
             reader.setInput(in, true, true);
             int width = reader.getWidth(0);
             int height = reader.getHeight(0);
             if ((long) width * height > pixelsMax || Math.max(width, height) > UPLOAD_SIDE_PIXELS_MAX) {
                 return Optional.empty();
             }
-            int step = step(width, height, bytesPerPixel(reader));
-            ImageReadParam some = reader.getDefaultReadParam();
-            some.setSourceSubsampling(step, step, 0, 0);
-            return Optional.of(withInks(reader.read(0, some)));
+            long ofDecoder = in instanceof BoundedWebp webp ? webp.heapBytes() : (long) upload.length * METADATA_FACTOR;
+            try (Slots.Slot memory = ReadingMemory.reserve(ofDecoder + heapBytes(width, height))) {
+                int step = step(width, height, bytesPerPixel(reader));
+                ImageReadParam some = reader.getDefaultReadParam();
+                some.setSourceSubsampling(step, step, 0, 0);
+                return Optional.of(reduction.of(withInks(reader.read(0, some))));
+            }
         } finally {
             reader.dispose();
         }
+    }
+
+    /** For the sampled pixels, and for two copies with four bytes a pixel that scaling may make. */
+    private static long heapBytes(int width, int height) {
+        int step = step(width, height, 1);
+        long pixels = (long) Math.ceilDiv(width, step) * Math.ceilDiv(height, step);
+        return Math.min(BYTES_MAX, pixels * Long.BYTES) + 2 * pixels * Integer.BYTES;
     }
 
     /** CMYK without a profile, mixed as browsers do. The JDK takes the inks for linear light, which washes the colours out. */

@@ -59,19 +59,25 @@ public sealed interface Selection {
             typed = typed.stream().filter(code -> !code.isBlank()).toList();
         }
 
-        /** Reads a text with one or more codes in each line. A code that fills its line may contain blanks, as on labels. */
+        /**
+         * Reads a text with one or more codes in each line. A code that fills its line may contain blanks, as on labels. It stops at the
+         * first code beyond the limit, for which the request is refused.
+         */
         public static Codes of(String text) {
             return new Codes(text.lines()
                     .flatMap(line -> Arrays.stream(line.split("[,;]")))
                     .flatMap(part -> isOne(part)
                             ? Stream.of(part.trim())
                             : Arrays.stream(part.trim().split("\\s+")))
+                    .filter(code -> !code.isBlank())
+                    .limit(CODES_MAX + 1L)
                     .toList());
         }
 
         private static boolean isOne(String part) {
             // of several labels in a line, none may be taken for a lot or a query of the first
             long labels = Arrays.stream(part.trim().split("\\s+"))
+                    .limit(CODES_MAX + 1L)
                     .filter(word -> LabelText.of(word).serial().length() == CODE_CHARACTERS || Sscc.isMeant(word))
                     .count();
             return (labels <= 1

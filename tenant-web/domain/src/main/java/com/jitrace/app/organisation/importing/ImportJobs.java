@@ -63,9 +63,15 @@ public class ImportJobs implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) {
+        try (TableSlot slot = TableSlot.forJob()) {
+            return run(run, slot);
+        }
+    }
+
+    private JobResult run(JobRun run, TableSlot slot) {
         Importer importer = importers.of(run.kind());
         StagedFile file = unitOfWork.inOwnDatabase(session -> fileOf(run, importer, new StagedFiles(session)));
-        Table table = unitOfWork.inOwnDatabase(session -> new StagedFiles(session).table(file.id()));
+        Table table = slot.holding(unitOfWork.inOwnDatabase(session -> new StagedFiles(session).table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;

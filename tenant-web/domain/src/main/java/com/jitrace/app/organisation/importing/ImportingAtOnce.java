@@ -38,7 +38,7 @@ public class ImportingAtOnce {
     }
 
     public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
-        try (TableSlot slot = new TableSlot()) {
+        try (TableSlot slot = TableSlot.forRequest()) {
             return check(request, bytes, window, slot).check();
         } catch (UnreadableTable e) {
             return unreadable(e);
@@ -47,7 +47,7 @@ public class ImportingAtOnce {
 
     /** @param rowsAtOnceMax for more rows a job is started */
     public Imported take(FileRequest request, byte[] bytes, int rowsAtOnceMax) {
-        try (TableSlot slot = new TableSlot()) {
+        try (TableSlot slot = TableSlot.forRequest()) {
             CheckedFile checked = check(request, bytes, FileCheck.Window.NONE, slot);
             FileCheck check = checked.check();
             if (!check.isGood()) {
@@ -64,7 +64,7 @@ public class ImportingAtOnce {
     private CheckedFile check(FileRequest request, byte[] bytes, FileCheck.Window window, TableSlot slot)
             throws UnreadableTable {
         Importer importer = importers.of(request.kind());
-        Table table = slot.holding(importer.read(bytes, request.options()));
+        Table table = slot.admitting(importer.read(bytes, request.options()));
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTable("table.empty");
         }

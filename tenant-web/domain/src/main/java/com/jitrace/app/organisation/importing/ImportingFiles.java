@@ -9,7 +9,6 @@ import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,8 +48,8 @@ public class ImportingFiles {
     /** Reads and stages a file, and returns its id. */
     public String upload(String kind, byte[] bytes, ImportOptions options) throws UnreadableTable {
         Importer importer = importers.of(kind);
-        try (TableSlot slot = new TableSlot()) {
-            Table table = slot.holding(importer.read(bytes, options));
+        try (TableSlot slot = TableSlot.forRequest()) {
+            Table table = slot.admitting(importer.read(bytes, options));
             if (table.rows().isEmpty()) {
                 throw new UnreadableTable("table.empty");
             }
@@ -86,29 +85,45 @@ public class ImportingFiles {
                 .orElseGet(ImportOutcome.Unknown::new);
     }
 
-    /** Checks a list of events also after its commit, to explain the rows that were left out. */
-    public Optional<ImportOutcome.Preview> checkAgain(String id) {
-        return find(id).map(file -> preview(file, FileCheck.Window.NONE));
+    /**
+     * Checks a list of events also after its commit, to explain the rows that were left out.
+     *
+     * @param report is called while the memory for the table is still reserved
+     */
+    public <T> Optional<T> checkAgain(String id, Function<ImportOutcome.Preview, T> report) {
+        return find(id).map(file -> {
+            try (TableSlot slot = TableSlot.forRequest()) {
+                return report.apply(preview(file, FileCheck.Window.NONE, slot));
+            }
+        });
     }
 
     private ImportOutcome receipt(StagedFile file) {
         Supplier<ImportOutcome> read = () -> staged(files -> ImportOutcome.Receipt.repeated(file, files));
-        return file.leftOut().isEmpty() ? read.get() : TableSlots.SLOTS.work(read);
+        if (file.leftOut().isEmpty()) {
+            return read.get();
+        }
+        try (TableSlot slot = TableSlot.forRequest()) {
+            return read.get();
+        }
     }
 
     private ImportOutcome.Preview preview(StagedFile file, FileCheck.Window window) {
-        Importer importer = importers.of(file.kind());
-        try (TableSlot slot = new TableSlot()) {
-            FileCheck check = CheckedFile.of(
-                            importer, table(file, slot), file.choices(), file.options(), window, Optional.empty())
-                    .check();
-            if (file.stage() == StagedFile.Stage.OPEN
-                    && staged(files -> files.committed(file, importer)).isPresent()) {
-                check.refuseAsSentBefore();
-            }
-            return new ImportOutcome.Preview(
-                    file, check, file.commitKey(importer).isPresent());
+        try (TableSlot slot = TableSlot.forRequest()) {
+            return preview(file, window, slot);
         }
+    }
+
+    private ImportOutcome.Preview preview(StagedFile file, FileCheck.Window window, TableSlot slot) {
+        Importer importer = importers.of(file.kind());
+        FileCheck check = CheckedFile.of(
+                        importer, table(file, slot), file.choices(), file.options(), window, Optional.empty())
+                .check();
+        if (file.stage() == StagedFile.Stage.OPEN
+                && staged(files -> files.committed(file, importer)).isPresent()) {
+            check.refuseAsSentBefore();
+        }
+        return new ImportOutcome.Preview(file, check, file.commitKey(importer).isPresent());
     }
 
     /** Changes a file that is not committed. */
@@ -118,7 +133,7 @@ public class ImportingFiles {
             return;
         }
         Importer importer = importers.of(open.get().kind());
-        try (TableSlot slot = new TableSlot()) {
+        try (TableSlot slot = TableSlot.forRequest()) {
             Table table = table(open.get(), slot);
             Corrections corrections = changes.of(new FieldFile(
                     table,
@@ -168,7 +183,7 @@ public class ImportingFiles {
 
     private ImportOutcome commit(StagedFile file, ImportOptions options, int rowsAtOnceMax) {
         Importer importer = importers.of(file.kind());
-        try (TableSlot slot = new TableSlot()) {
+        try (TableSlot slot = TableSlot.forRequest()) {
             CheckedFile checked = CheckedFile.of(
                     importer,
                     table(file, slot),

@@ -26,13 +26,18 @@ record StagedFiles(Session session) {
     /** The table as it is stored. */
     static String content(Table table) throws UnreadableTable {
         String text = table.text();
-        long escapes = text.chars()
-                .filter(c -> c < ' ' || c == '"' || c == '\'' || c == '\\')
-                .count();
-        if (text.getBytes(StandardCharsets.UTF_8).length + escapes > CONTENT_BYTES_MAX) {
+        if (text.chars().mapToLong(StagedFiles::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
             throw new UnreadableTable("table.too-much-text", CONTENT_BYTES_MAX >> 20);
         }
         return text;
+    }
+
+    /** In UTF-8, with its escape. */
+    private static int bytesInStatement(int c) {
+        if (c < 0x80) {
+            return c < ' ' || c == '"' || c == '\'' || c == '\\' ? 2 : 1;
+        }
+        return c < 0x800 || Character.isSurrogate((char) c) ? 2 : 3;
     }
 
     StagedFile add(

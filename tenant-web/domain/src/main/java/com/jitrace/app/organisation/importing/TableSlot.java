@@ -1,33 +1,86 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
+import com.jitrace.app.table.UnreadableTable;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** One of the {@link TableSlots}. A table that turns out to be small gives it back, so that small files are checked side by side. */
+/**
+ * The memory for one table, and for a request one of the {@link TableSlots}. A table that turns out to be small gives both back, so that small files
+ * are checked side by side.
+ */
 final class TableSlot implements AutoCloseable {
-    private static final int SMALL_CHARACTERS_MAX = 500_000;
-    private static final int CHARACTERS_FOR_A_CELL = 8;
+    private static final long SMALL_BYTES_MAX = 8L << 20;
 
-    private final Slots.Slot slot = TableSlots.SLOTS.take();
+    // upper estimates: each row may get a fault or a step, and storing a table makes several copies of its text
+    private static final int CHECK_BYTES_PER_ROW = 1_500;
+    private static final int CHECK_BYTES_PER_CHARACTER = 3;
+    private static final int STORING_BYTES_PER_CHARACTER = 14;
+    private static final int BYTES_PER_CELL = 4;
+
+    private final Slots.Slot slot;
+    private final Slots.Slot memory;
     private boolean taken = true;
 
+    private TableSlot(Slots.Slot slot, Slots.Slot memory) {
+        this.slot = slot;
+        this.memory = memory;
+    }
+
+    /** Throws {@link com.jitrace.app.limit.Busy}. */
+    static TableSlot forRequest() {
+        Slots.Slot slot = TableSlots.SLOTS.take();
+        try {
+            return new TableSlot(slot, ReadingMemory.reserve(TableSlots.TABLE_HEAP_BYTES));
+        } catch (RuntimeException busy) {
+            slot.close();
+            throw busy;
+        }
+    }
+
+    /** A job may run for minutes, so it leaves the slots to requests. */
+    static TableSlot forJob() {
+        return new TableSlot(() -> {}, ReadingMemory.await(TableSlots.TABLE_HEAP_BYTES));
+    }
+
+    /** For a table that has just been read: refuses it if this server's heap is too small to check and store it. */
+    Table admitting(Table table) throws UnreadableTable {
+        long bytes = heapBytes(table);
+        if (!ReadingMemory.isEnoughFor(bytes)) {
+            throw new UnreadableTable("table.small-heap", Math.ceilDiv(bytes, ReadingMemory.bytes()));
+        }
+        return holding(table, bytes);
+    }
+
     Table holding(Table table) {
-        if (table.rows().stream()
-                        .flatMap(List::stream)
-                        .mapToLong(cell -> cell.length() + CHARACTERS_FOR_A_CELL)
-                        .sum()
-                <= SMALL_CHARACTERS_MAX) {
+        return holding(table, heapBytes(table));
+    }
+
+    private Table holding(Table table, long bytes) {
+        if (bytes <= SMALL_BYTES_MAX) {
             close();
         }
         return table;
+    }
+
+    private static long heapBytes(Table table) {
+        IntSummaryStatistics cells = Stream.concat(Stream.of(table.header()), table.rows().stream())
+                .flatMap(List::stream)
+                .mapToInt(String::length)
+                .summaryStatistics();
+        long toCheck = (long) table.rows().size() * CHECK_BYTES_PER_ROW + cells.getSum() * CHECK_BYTES_PER_CHARACTER;
+        return cells.getCount() * BYTES_PER_CELL + Math.max(toCheck, cells.getSum() * STORING_BYTES_PER_CHARACTER);
     }
 
     @Override
     public void close() {
         if (taken) {
             taken = false;
+            memory.close();
             slot.close();
         }
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.passport.format;
 
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.json.JsonInput;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TextEncoding;
 import com.jitrace.app.table.UnreadableTable;
@@ -8,6 +9,7 @@ import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
 import com.jitrace.spi.ValueType;
 import jakarta.json.JsonArray;
+import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -15,6 +17,7 @@ import jakarta.json.JsonValue;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +41,11 @@ final class PassportDocument {
     private static final int DEPTH_MAX = 20;
     private static final int UNUSED_NAMED_MAX = 300;
     private static final int DIGITS_MAX = 40;
+    private static final int HEAD_BYTES_MAX = 64 << 10;
+
+    /** Of all values together. A long name counts again for each value below it. */
+    private static final int PATH_CHARACTERS_MAX = 8 << 20;
+
     private static final Pattern JSON = Pattern.compile("\\uFEFF?\\s*[{\\[]");
     private static final Pattern NO_DATA = Pattern.compile("@?(context|type|id)|_.*");
     private static final List<String> IDENTIFIERS = List.of("uniqueProductIdentifier", "id", "@id");
@@ -48,11 +57,13 @@ final class PassportDocument {
     private record Leaf(int place, String path, String text, String unit) {}
 
     private final List<Leaf> leaves = new ArrayList<>();
+    private long pathCharacters;
 
     private PassportDocument() {}
 
     static boolean isJson(byte[] bytes) {
-        return JSON.matcher(new String(bytes, TextEncoding.unicodeOf(bytes))).lookingAt();
+        return JSON.matcher(new String(bytes, 0, Math.min(bytes.length, HEAD_BYTES_MAX), TextEncoding.unicodeOf(bytes)))
+                .lookingAt();
     }
 
     static Table read(PassportType type, byte[] bytes, String subject) throws UnreadableTable {
@@ -75,13 +86,14 @@ final class PassportDocument {
 
     private static JsonObject parsed(byte[] bytes) throws UnreadableTable {
         try {
-            return JsonFactory.read(TextEncoding.unicodeOf(bytes)
+            String text = TextEncoding.unicodeOf(bytes)
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString()
-                    .replaceFirst("^\\uFEFF", ""));
-        } catch (CharacterCodingException | RuntimeException e) {
-            // the parser reports its limits of depth and length with plain runtime exceptions
+                    .replaceFirst("^\\uFEFF", "");
+            JsonInput.check(text.getBytes(StandardCharsets.UTF_8));
+            return JsonFactory.read(text);
+        } catch (CharacterCodingException | JsonException e) {
             throw new UnreadableTable("passports.no-json", String.valueOf(e.getMessage()));
         }
     }
@@ -89,6 +101,10 @@ final class PassportDocument {
     private void collect(String path, JsonValue value, String unit, int depth) throws UnreadableTable {
         if (depth > DEPTH_MAX) {
             throw new UnreadableTable("passports.too-deep", DEPTH_MAX);
+        }
+        pathCharacters += path.length();
+        if (pathCharacters > PATH_CHARACTERS_MAX) {
+            throw new UnreadableTable("table.too-much-text", PATH_CHARACTERS_MAX >> 20);
         }
         switch (value) {
             case JsonArray array
@@ -171,7 +187,7 @@ final class PassportDocument {
 
     private Map<String, String> values(PassportType type, Set<Leaf> used) throws UnreadableTable {
         Map<String, List<Leaf>> byPath = leaves.stream().collect(Collectors.groupingBy(leaf -> folded(leaf.path())));
-        Map<String, String> values = new HashMap<>();
+        Map<String, StringJoiner> values = new HashMap<>();
         Map<Leaf, PassportField> otherUnit = new LinkedHashMap<>();
         for (PassportField field : type.fields()) {
             boolean list = field.path().contains("[]");
@@ -186,7 +202,8 @@ final class PassportDocument {
                     converted(leaf, field)
                             .ifPresentOrElse(
                                     text -> {
-                                        values.merge(field.id(), text, (before, more) -> before + "; " + more);
+                                        values.computeIfAbsent(field.id(), id -> new StringJoiner("; "))
+                                                .add(text);
                                         used.add(leaf);
                                     },
                                     () -> otherUnit.putIfAbsent(leaf, field));
@@ -199,7 +216,9 @@ final class PassportDocument {
                         "passports.unit", one.getKey().path(), one.getKey().unit(), unitOf(one.getValue()));
             }
         }
-        return values;
+        return values.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().toString()));
     }
 
     private static String unitOf(PassportField field) {

@@ -31,6 +31,9 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -230,10 +233,7 @@ class ImportingMovementsTest {
 
         assertThat(((ImportOutcome.Receipt) wine.asBrand(() -> importing.look(id))).leftOut())
                 .containsExactly(3, 4, 5);
-        assertThat(wine.asBrand(() -> importing.badRows(id))
-                        .orElseThrow()
-                        .lines()
-                        .skip(1))
+        assertThat(badRows(wine, id).lines().skip(1))
                 .satisfiesExactly(
                         row -> assertThat(row).contains("is in row 2 already"),
                         row -> assertThat(row).contains("has 15 characters, but a code has 20"),
@@ -246,5 +246,13 @@ class ImportingMovementsTest {
 
     private static String swapped(String code) {
         return code.replace('Y', '_').replace('Z', 'Y').replace('_', 'Z');
+    }
+
+    private String badRows(TestChannel wine, String id) {
+        try (InputStream rows = wine.asBrand(() -> importing.badRows(id)).orElseThrow()) {
+            return new String(rows.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -2,7 +2,10 @@ package com.jitrace.app.goods.media;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.testing.FullSlots;
+import com.jitrace.rules.WorstPictures;
 import com.sun.management.ThreadMXBean;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -14,10 +17,13 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
 import javax.imageio.IIOImage;
@@ -107,6 +113,38 @@ class RedrawnTest {
         Redrawn redrawn = Redrawn.of(Base64.getDecoder().decode(WEBP)).orElseThrow();
         assertThat(redrawn.width()).isEqualTo(1);
         assertThat(redrawn.jpeg()[0]).isEqualTo((byte) 0xFF);
+    }
+
+    @Test
+    void aLargeLosslessWebpPictureIsRead() {
+        assertThat(Redrawn.of(WorstPictures.webpWithData(3_200, 1_600))
+                        .orElseThrow()
+                        .height())
+                .isEqualTo(512);
+    }
+
+    @Test
+    void aSmallWebpFileCannotMakeTheDecoderTakeMuchMemory() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        for (byte[] upload : List.of(WorstPictures.webpWithMostTables(), WorstPictures.webpWithMostTransforms())) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            assertThat(Redrawn.of(upload)).isEmpty();
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000_000);
+        }
+    }
+
+    @Test
+    void aLargePictureWaitsForTheMemoryThatOtherReadersHave() throws Exception {
+        byte[] upload = plainPng(2_000, 2_000);
+        FutureTask<Optional<Redrawn>> decoding = new FutureTask<>(() -> Redrawn.of(upload));
+        try (Slots.Slot all = ReadingMemory.await(Long.MAX_VALUE)) {
+            Thread decoder = Thread.ofPlatform().start(decoding);
+            while (ReadingMemory.SLOTS.waiting() == 0) {
+                assertThat(decoder.join(Duration.ofMillis(2))).as("ended").isFalse();
+            }
+        }
+        assertThat(decoding.get()).isPresent();
     }
 
     @Test

@@ -18,4 +18,12 @@ class SelectionTest {
                         .typed())
                 .containsExactly("7F3KQ01DXM44TZR9PKCA", "7F3KQ01DXM44TZR9PKCB", "395060000000000016", "x");
     }
+
+    @Test
+    void readingStopsAtTheFirstCodeBeyondTheLimit() {
+        assertThat(Selection.Codes.of("7F3KQ01DXM44TZR9PKCA\n\n".repeat(80_000))
+                        .typed()
+                        .size())
+                .isEqualTo(Selection.Codes.CODES_MAX + 1);
+    }
 }

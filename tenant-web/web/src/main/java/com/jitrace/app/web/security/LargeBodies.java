@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
 
 /**
@@ -16,9 +17,10 @@ final class LargeBodies {
     private final Slots ofVisitors;
 
     LargeBodies(long heapBytes) {
-        ofCallers = new Slots("large requests", (int) Math.ceilDiv(heapBytes, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
+        long spare = Math.max(1, heapBytes - ReadingMemory.SERVER_BYTES);
+        ofCallers = new Slots("large requests", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_CALLER), WAIT_MILLIS_MAX);
         ofVisitors = new Slots(
-                "large requests of visitors", (int) Math.ceilDiv(heapBytes, HEAP_BYTES_PER_VISITOR), WAIT_MILLIS_MAX);
+                "large requests of visitors", (int) Math.ceilDiv(spare, HEAP_BYTES_PER_VISITOR), WAIT_MILLIS_MAX);
     }
 
     /** Waits for a slot if the request needs one; throws {@link com.jitrace.app.limit.Busy}. */

@@ -139,6 +139,11 @@ record CaptureRows(Session session, long number) {
         LongRows.insert(session, "INSERT INTO epcis_pending (" + EventStore.KEPT_COLUMNS + ", capture, place)", rows);
     }
 
+    long pendingBytes() {
+        return Sql.of("SELECT COALESCE(SUM(LENGTH(body)), 0) FROM epcis_pending WHERE capture = ?", number)
+                .number(session);
+    }
+
     /** By their place in the document. */
     Map<Integer, KeptEvent> pending(Sql condition) {
         Map<Integer, KeptEvent> all = new TreeMap<>();

@@ -5,6 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -35,6 +36,7 @@ public class CapturingEvents {
     static final int OPEN_CAPTURES_MAX = 50;
     static final long STORED_CHARACTERS_MAX = 20_000_000_000L;
     private static final int ERRORS_IN_LISTS_MAX = 3;
+    static final int HEAP_BYTES_PER_BYTE = 4;
     private static final Slots READERS = new Slots("EPCIS documents", WorkKind.EPCIS.threads(), 20_000);
 
     /** @param event its eventID */
@@ -82,7 +84,16 @@ public class CapturingEvents {
             file.transferFrom(Channels.newChannel(document), 0, DocumentLimits.DOCUMENT_BYTES_MAX + 1L);
             // transferFrom hides a failure after the first bytes, such as that of a body over its limit
             DocumentLimits.requireSize(file.size() + document.readNBytes(1).length);
-            return READERS.work(() -> work.apply(EpcisDocument.read(Channels.newInputStream(file))));
+            if (!ReadingMemory.isEnoughFor(file.size() * HEAP_BYTES_PER_BYTE)) {
+                throw new EpcisProblem(
+                        EpcisProblem.Kind.CAPTURE_LIMIT,
+                        "This server has memory for documents of " + ReadingMemory.bytes() / HEAP_BYTES_PER_BYTE
+                                + " bytes. Send less at once, or ask the operators for a larger heap.");
+            }
+            // the memory first, so that a document which waits for it keeps no small one from a slot
+            try (Slots.Slot memory = ReadingMemory.reserve(file.size() * HEAP_BYTES_PER_BYTE)) {
+                return READERS.work(() -> work.apply(EpcisDocument.read(Channels.newInputStream(file))));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,6 +6,8 @@ import com.jitrace.app.exchange.epcis.step.PlanningSteps;
 import com.jitrace.app.exchange.epcis.step.StepPlan;
 import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
+import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -76,7 +78,9 @@ class RunningCaptures implements EpcisTask {
             if (unitOfWork.now() < capture.awaitedUntil && !planning.areIssued(capture.awaitedBatches)) {
                 return Progress.WAITS_FOR_CHAIN;
             }
-            plan(capture);
+            try (Slots.Slot memory = awaitMemory(capture)) {
+                plan(capture);
+            }
             return Progress.ADVANCED;
         }
         Progress ofLastWave = waves.settle(capture);
@@ -88,17 +92,29 @@ class RunningCaptures implements EpcisTask {
                         && unitOfWork.inOwnDatabase(
                                 session -> capture.rows(session).hasErrors()));
         if (stopped || !waves.sendNext(capture)) {
-            List<EventFault> ofPositions = stopped
-                    ? List.of()
-                    : planning.addWaypoints(unitOfWork.inOwnDatabase(
-                            session -> capture.rows(session).withPositions()));
-            capture.change(unitOfWork, rows -> {
-                rows.replaceNotes(ofPositions, unitOfWork.now());
-                store(capture, rows, stopped);
-            });
-            storage.update(unitOfWork.user().organisation());
+            try (Slots.Slot memory = awaitMemory(capture)) {
+                finish(capture, stopped);
+            }
         }
         return Progress.ADVANCED;
+    }
+
+    /** For a stage that loads all events of the capture. */
+    private Slots.Slot awaitMemory(OpenCapture capture) {
+        long bytes = unitOfWork.inOwnDatabase(session -> capture.rows(session).pendingBytes());
+        return ReadingMemory.await(bytes * CapturingEvents.HEAP_BYTES_PER_BYTE);
+    }
+
+    private void finish(OpenCapture capture, boolean stopped) {
+        List<EventFault> ofPositions = stopped
+                ? List.of()
+                : planning.addWaypoints(unitOfWork.inOwnDatabase(
+                        session -> capture.rows(session).withPositions()));
+        capture.change(unitOfWork, rows -> {
+            rows.replaceNotes(ofPositions, unitOfWork.now());
+            store(capture, rows, stopped);
+        });
+        storage.update(unitOfWork.user().organisation());
     }
 
     private void plan(OpenCapture capture) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.format;
 
+import com.jitrace.app.limit.XmlNames;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,10 +13,13 @@ public final class DocumentLimits extends FilterInputStream {
     public static final int EVENT_VALUES_MAX = 50_000;
     public static final int DEPTH_MAX = 32;
     static final int IDENTIFIERS_MAX = 100_000;
+    static final int SCHEMA_ERRORS_MAX = 100_000;
 
     /** So many of each event are not counted, so that a document within its size is not refused for the standard's own namespaces. */
     private static final int USUAL_NAMESPACE_CHARACTERS = 256;
 
+    private final XmlNames names = new XmlNames();
+    private int schemaErrors;
     private long bytes;
     private long eventStart;
     private int values;
@@ -56,6 +60,16 @@ public final class DocumentLimits extends FilterInputStream {
         require(++values, EVENT_VALUES_MAX, "values in an event or a header");
     }
 
+    void name(String name) {
+        if (!names.admit(name)) {
+            throw refusal(XmlNames.NAMES_MAX + " different names with " + XmlNames.CHARACTERS_MAX + " characters");
+        }
+    }
+
+    void schemaError() {
+        require(++schemaErrors, SCHEMA_ERRORS_MAX, "errors against the XML schema");
+    }
+
     void eventEnded() {
         require(++events, EVENTS_MAX, "events in a document");
         eventStart = bytes;
@@ -69,9 +83,11 @@ public final class DocumentLimits extends FilterInputStream {
 
     static void require(long found, long limit, String what) {
         if (found > limit) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.CAPTURE_LIMIT,
-                    "At most " + limit + " " + what + " are taken. Send less at once.");
+            throw refusal(limit + " " + what);
         }
+    }
+
+    private static EpcisProblem refusal(String limit) {
+        return new EpcisProblem(EpcisProblem.Kind.CAPTURE_LIMIT, "At most " + limit + " are taken. Send less at once.");
     }
 }

@@ -121,6 +121,7 @@ final class XmlDocumentReader extends XMLFilterImpl {
         if (eventDepth == 0) {
             throw e;
         }
+        limits.schemaError();
         if (eventFault.isEmpty()) {
             eventFault = described(e);
         }
@@ -128,12 +129,23 @@ final class XmlDocumentReader extends XMLFilterImpl {
 
     @Override
     public void startPrefixMapping(String prefix, String uri) {
+        limits.name(prefix);
+        limits.name(uri);
         declared.put(prefix, uri);
+    }
+
+    @Override
+    public void processingInstruction(String target, String data) {
+        limits.name(target);
     }
 
     @Override
     public void startElement(String uri, String localName, String qName, Attributes attributes) throws SAXException {
         limits.value(path.size() + 1);
+        limits.name(qName);
+        for (int at = 0; at < attributes.getLength(); at++) {
+            limits.name(attributes.getQName(at));
+        }
         if (path.isEmpty() && uri.isEmpty() && localName.endsWith("Event")) {
             beginEnvelope();
         } else if (path.isEmpty()) {
@@ -196,6 +208,8 @@ final class XmlDocumentReader extends XMLFilterImpl {
         }
         ValidatorHandler validator = (root.group(1).equals("1") ? VERSION_1 : VERSION_2).newValidatorHandler();
         validator.setProperty(XMLConstants.ACCESS_EXTERNAL_SCHEMA, "");
+        // or the validator keeps the message of each error until the document ends
+        validator.setFeature("http://apache.org/xml/features/validation/schema/augment-psvi", false);
         validator.setErrorHandler(this);
         locator.ifPresent(validator::setDocumentLocator);
         validator.startDocument();

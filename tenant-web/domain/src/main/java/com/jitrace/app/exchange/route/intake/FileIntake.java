@@ -72,7 +72,12 @@ public class FileIntake {
             case TABLES_IN -> List.of(tables.take(route, whole, file));
             case EPCIS_IN -> List.of(receipts.issue(route, whole, epcis.take(route, file)));
             case DELIVERIES, ORDERS ->
-                read(route, whole, FileConnector.class, (connector, settings) -> connector.read(file, settings));
+                read(
+                        route,
+                        whole,
+                        file.length,
+                        FileConnector.class,
+                        (connector, settings) -> connector.read(file, settings));
             case TABLES_OUT, EPCIS_OUT -> throw new IllegalArgumentException(route + " takes no files");
         };
     }
@@ -82,6 +87,7 @@ public class FileIntake {
         return read(
                 route,
                 whole(route, name, "", body),
+                body.length,
                 HookConnector.class,
                 (connector, settings) -> connector.receive(headers, body, settings));
     }
@@ -89,9 +95,10 @@ public class FileIntake {
     /** Keeps the orders of a signed message for the next run. Empty if it has other documents, or too many. */
     public Optional<List<RouteReceipt>> queueSigned(
             OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
-        List<TradeDocument> found = connectors.call(
+        List<TradeDocument> found = connectors.read(
                 route,
                 HookConnector.class,
+                body.length,
                 (connector, settings) -> List.copyOf(connector.receive(headers, body, settings)));
         return found.size() <= DOCUMENTS_MAX && found.stream().allMatch(TradeDocument.Order.class::isInstance)
                 ? Optional.of(found.stream()
@@ -112,12 +119,13 @@ public class FileIntake {
     private <C extends Connector> List<RouteReceipt> read(
             Route route,
             RouteDocument whole,
+            int bytes,
             Class<C> kind,
             BiFunction<C, Map<String, String>, List<TradeDocument>> reading) {
         List<TradeDocument> found;
         try {
-            found = connectors.call(
-                    route, kind, (connector, settings) -> List.copyOf(reading.apply(connector, settings)));
+            found = connectors.read(
+                    route, kind, bytes, (connector, settings) -> List.copyOf(reading.apply(connector, settings)));
         } catch (RouteFailure e) {
             return refuse(route, whole, e.fault());
         }

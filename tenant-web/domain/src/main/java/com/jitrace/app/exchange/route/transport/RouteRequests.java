@@ -40,8 +40,11 @@ public class RouteRequests {
         Conversation<T> state = connectors.call(route, kind, opening);
         for (int sent = 0; sent < REQUESTS_MAX && state instanceof Conversation.Call<T> call; sent++) {
             String answer = send(route, call);
-            state = connectors.call(
-                    route, kind, (connector, settings) -> call.next().apply(answer));
+            state = connectors.read(
+                    route,
+                    kind,
+                    answer.length(),
+                    (connector, settings) -> call.next().apply(answer));
         }
         if (state instanceof Conversation.Done<T> done) {
             return done.result();

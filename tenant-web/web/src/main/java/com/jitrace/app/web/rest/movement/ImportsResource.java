@@ -25,6 +25,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,11 @@ public class ImportsResource {
             operationId = "getBadImportRows",
             summary = "Get the rows with faults",
             description = "After the commit, these are the rows that were left out.")
-    public String badRows(@PathParam("id") String id) {
+    @APIResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
+    public InputStream badRows(@PathParam("id") String id) {
         return importing.badRows(id).orElseThrow(Requests::notFound);
     }
 
