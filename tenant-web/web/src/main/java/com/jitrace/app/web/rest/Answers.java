@@ -28,6 +28,12 @@ public final class Answers {
 
             @Schema(description = "Those of the request's codes that it is about, as they were sent")
             Optional<List<String>> codes) {
+        /** Both may quote the request. */
+        public Fault {
+            subject = Problem.shortened(subject);
+            detail = Problem.shortened(detail);
+        }
+
         public Fault(String subject, String code, String detail) {
             this(subject, code, detail, Optional.empty());
         }
@@ -41,6 +47,9 @@ public final class Answers {
             return new Fault(subject, code, Texts.in(Language.ENGLISH).say(code, arguments));
         }
     }
+
+    /** Most faults in one answer: one for each code of the largest request. */
+    public static final int FAULTS_MAX = 10_000;
 
     private static final int UNPROCESSABLE = 422;
 
@@ -102,13 +111,19 @@ public final class Answers {
         return new Fault(refusal.subject(), refusal.publicCode(), detail, unlessEmpty(sent));
     }
 
-    /** 422 with every fault; API clients can rely on the codes, not on the sentences. */
+    /** 422 with the first {@link #FAULTS_MAX} faults; API clients can rely on the codes, not on the sentences. */
     public static Response refused(String code, String title, List<Fault> faults) {
         String detail = faults.isEmpty() ? title : faults.getFirst().detail();
         String type = "urn:jitrace:problem:" + code.toLowerCase(Locale.ROOT);
         return Response.status(UNPROCESSABLE)
                 .type(Problem.MEDIA_TYPE)
-                .entity(new ProblemAnswer(type, title, UNPROCESSABLE, detail, code, Optional.of(faults)))
+                .entity(new ProblemAnswer(
+                        type,
+                        title,
+                        UNPROCESSABLE,
+                        detail,
+                        code,
+                        Optional.of(faults.stream().limit(FAULTS_MAX).toList())))
                 .build();
     }
 

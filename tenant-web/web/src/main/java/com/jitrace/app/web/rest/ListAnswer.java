@@ -9,6 +9,7 @@ import com.jitrace.app.text.Texts;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "What a form or a file has changed")
@@ -17,9 +18,9 @@ public record ListAnswer(
         int added,
         int changed,
         Optional<List<Note>> notes) {
-    private static final int FAULTS_MAX = 10_000;
+    private static final int FAULTS_WITHOUT_ROW_MAX = 100;
 
-    /** 200, or 422 with every fault. */
+    /** 200, or 422 with the faults. */
     public static Response of(ListOutcome outcome) {
         return of(outcome, List.of());
     }
@@ -37,13 +38,20 @@ public record ListAnswer(
         };
     }
 
+    /** Those that an answer names: each row's, so that a program can leave the rows out, but only the first of a form or of a file as a whole. */
+    public static Stream<FieldFault> listed(List<FieldFault> faults) {
+        return Stream.concat(
+                        faults.stream().filter(fault -> fault.line() == 0).limit(FAULTS_WITHOUT_ROW_MAX),
+                        faults.stream().filter(fault -> fault.line() != 0))
+                .limit(Answers.FAULTS_MAX);
+    }
+
     public static Response refused(List<FieldFault> faults) {
         Texts english = Texts.in(Language.ENGLISH);
         return Answers.refused(
                 "NOT_STORED",
                 "Nothing was stored",
-                faults.stream()
-                        .limit(FAULTS_MAX)
+                listed(faults)
                         .map(fault -> new Answers.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field(),
                                 fault.code(),

@@ -14,4 +14,6 @@ public record ProblemAnswer(
         String detail,
 
         @Schema(description = "Stable, for programs") String code,
-        @Schema(description = "With 422: every fault") Optional<List<Answers.Fault>> errors) {}
+
+        @Schema(description = "With 422: the faults, up to 10,000")
+        Optional<List<Answers.Fault>> errors) {}

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.json.JsonInput;
 import jakarta.json.JsonObject;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
@@ -17,8 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds a JSON body to the record or map that a resource takes: {@link BodyForm} checks its form, JSON-B binds it, Bean Validation checks its
- * constraints. A fault is answered with 400 and the field's name. Unknown fields are not refused, so that clients which send them go on working.
+ * Binds a JSON body to the record or map that a resource takes: {@link JsonInput} checks its limits and {@link BodyForm} its form, JSON-B binds
+ * it, Bean Validation checks its constraints. A fault is answered with 400 and the field's name.
+ * Unknown fields are not refused, so that clients which send them go on working.
  */
 @Provider
 public class RequestBodies implements ReaderInterceptor {
@@ -31,10 +33,18 @@ public class RequestBodies implements ReaderInterceptor {
     @Override
     public @Nullable Object aroundReadFrom(ReaderInterceptorContext context) throws IOException {
         Class<?> type = context.getType();
-        Type generic = context.getGenericType();
         if (!type.isRecord() && type != Map.class && type != JsonObject.class) {
             return context.proceed();
         }
+        return JsonInput.of(context.getInputStream().readAllBytes()).bind(json -> {
+            context.setInputStream(json);
+            return read(context);
+        });
+    }
+
+    private static Object read(ReaderInterceptorContext context) throws IOException {
+        Class<?> type = context.getType();
+        Type generic = context.getGenericType();
         context.setType(JsonObject.class);
         context.setGenericType(JsonObject.class);
         if (!(context.proceed() instanceof JsonObject json)) {

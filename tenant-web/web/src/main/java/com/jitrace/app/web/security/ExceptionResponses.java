@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.json.UnreadableJson;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.session.FactorDue;
@@ -69,6 +70,9 @@ final class ExceptionResponses {
                     && String.valueOf(sql.getSQLState()).startsWith(CONNECTION_STATES)) {
                 return databaseAway(sql);
             }
+            if (cause instanceof UnreadableJson unreadable) {
+                return unreadable(String.valueOf(unreadable.getMessage()));
+            }
             if (cause instanceof LimitedBody.TooLarge large) {
                 return BodyRule.tooLarge(large.bytesMax());
             }
@@ -101,6 +105,11 @@ final class ExceptionResponses {
         return signedIn
                 ? Refusal.of(Problem.of(403))
                 : new Refusal(Problem.of(401), Map.of("WWW-Authenticate", "Bearer"));
+    }
+
+    private static Refusal unreadable(String why) {
+        LOG.log(Level.INFO, "a request's body was refused: " + why);
+        return Refusal.of(new Problem(400, "BAD_REQUEST", "Bad request", why));
     }
 
     private static Refusal standsStill(ChainUnavailable still) {

@@ -9,6 +9,8 @@ import java.util.Locale;
 public record Problem(int status, String code, String title, String detail) {
     public static final String MEDIA_TYPE = "application/problem+json";
 
+    private static final int DETAIL_CHARACTERS_MAX = 4_000;
+
     public Problem {
         if (status < 400 || status > 599) {
             throw new IllegalArgumentException("a problem has a status from 400 to 599, not " + status);
@@ -16,6 +18,12 @@ public record Problem(int status, String code, String title, String detail) {
         if (!code.matches("[A-Z][A-Z0-9_]*")) {
             throw new IllegalArgumentException("a problem's code is UPPER_SNAKE, not " + code);
         }
+        detail = shortened(detail);
+    }
+
+    /** A text of an error that may quote a request, cut to a length that a person can read. */
+    public static String shortened(String text) {
+        return text.length() <= DETAIL_CHARACTERS_MAX ? text : text.substring(0, DETAIL_CHARACTERS_MAX) + "…";
     }
 
     public String toJson() {

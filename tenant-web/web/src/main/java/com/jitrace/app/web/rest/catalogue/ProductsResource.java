@@ -19,6 +19,7 @@ import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.SentFields;
@@ -229,7 +230,7 @@ public class ProductsResource {
         return Answers.refused(
                 code,
                 "Nothing was taken over",
-                faults.stream()
+                ListAnswer.listed(faults)
                         .map(fault -> new Answers.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field() + ": "
                                         + fault.value(),

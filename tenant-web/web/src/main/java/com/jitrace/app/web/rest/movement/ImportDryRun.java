@@ -3,12 +3,15 @@ package com.jitrace.app.web.rest.movement;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Note;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -23,7 +26,11 @@ public record ImportDryRun(
         @Schema(description = "Each field's column, counted from 0")
         Map<String, Integer> columns,
 
-        List<ImportFault> faults,
+        @Schema(description = "The first 10,000") List<ImportFault> faults,
+
+        @Schema(description = "How many more there are; bad-rows.csv has their rows")
+        Optional<Integer> unlistedFaults,
+
         List<Note> notes) {
     public record ImportFault(
             @Schema(description = "Counted from the header") int row,
@@ -40,7 +47,9 @@ public record ImportDryRun(
     static ImportDryRun of(ImportOutcome.Preview preview) {
         FileCheck check = preview.check();
         FieldFile file = check.file();
-        List<ImportFault> faults = check.faults().stream()
+        List<FieldFault> all = check.faults();
+        List<ImportFault> faults = all.stream()
+                .limit(Answers.FAULTS_MAX)
                 .map(fault -> new ImportFault(
                         file.table().row(fault.line()),
                         fault.line(),
@@ -58,6 +67,7 @@ public record ImportDryRun(
                 check.rowsToRecord(),
                 new TreeMap<>(file.columns()),
                 faults,
+                Optional.of(all.size() - faults.size()).filter(unlisted -> unlisted > 0),
                 Note.of(check.notes()).orElse(List.of()));
     }
 }
