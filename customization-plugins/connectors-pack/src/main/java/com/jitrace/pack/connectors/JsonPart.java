@@ -2,13 +2,13 @@ package com.jitrace.pack.connectors;
 
 import com.jitrace.spi.connector.ConnectorFault;
 import jakarta.json.JsonArray;
-import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
 import java.io.StringReader;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -18,13 +18,39 @@ import java.util.Map;
 /** A value in another system's JSON. What is missing reads as empty, unless it is asked for as required. */
 record JsonPart(JsonValue value) {
     private static final JsonProvider JSON = JsonProvider.provider();
+    private static final int VALUES_MAX = 500_000;
+    private static final int DEPTH_MAX = 64;
 
     static JsonPart parse(String text) {
         try (JsonReader reader = JSON.createReader(new StringReader(text))) {
-            return new JsonPart(reader.readValue());
-        } catch (JsonException e) {
+            if (isWithinLimits(text)) {
+                return new JsonPart(reader.readValue());
+            }
+        } catch (RuntimeException e) {
+            // the parser reports an overlong number or an early end with plain runtime exceptions
             throw new ConnectorFault("fault.no-json");
         }
+        throw new ConnectorFault("fault.large-json", String.valueOf(VALUES_MAX), String.valueOf(DEPTH_MAX));
+    }
+
+    /** Counts before a tree is built, which takes many times the memory of the text. */
+    private static boolean isWithinLimits(String text) {
+        int values = 0;
+        int depth = 0;
+        try (JsonParser parser = JSON.createParser(new StringReader(text))) {
+            do {
+                switch (parser.next()) {
+                    case START_OBJECT, START_ARRAY -> {
+                        values++;
+                        depth++;
+                    }
+                    case END_OBJECT, END_ARRAY -> depth--;
+                    case KEY_NAME -> {}
+                    default -> values++;
+                }
+            } while (depth > 0 && depth <= DEPTH_MAX && values <= VALUES_MAX);
+        }
+        return depth == 0 && values <= VALUES_MAX;
     }
 
     /** Writes maps, lists, texts, numbers and truth values. */

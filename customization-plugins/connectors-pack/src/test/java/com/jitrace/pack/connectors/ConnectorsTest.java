@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -143,8 +145,27 @@ class ConnectorsTest {
                     .hasMessage("fault.no-xml");
         }
 
+        @Test
+        void tooManyElementsOrNamesAreRefused() {
+            String names = IntStream.range(0, 20_000)
+                    .mapToObj(name -> "<n" + name + "/>")
+                    .collect(Collectors.joining());
+            for (String content : List.of("<a/>".repeat(2_000_000), names)) {
+                assertThatThrownBy(() -> read("<a>" + content + "</a>", Map.of()))
+                        .hasMessage("fault.large-xml");
+            }
+        }
+
         private List<TradeDocument> read(String xml, Map<String, String> settings) {
             return connector().read(xml.getBytes(StandardCharsets.UTF_8), settings);
         }
+    }
+
+    @Test
+    void jsonThatIsTooDeepOrTooLargeIsRefused() {
+        for (String json : List.of("[".repeat(1_500) + "]".repeat(1_500), "[" + "[],".repeat(600_000) + "0]")) {
+            assertThatThrownBy(() -> JsonPart.parse(json)).hasMessage("fault.large-json");
+        }
+        assertThatThrownBy(() -> JsonPart.parse("[" + "9".repeat(2_000) + "]")).hasMessage("fault.no-json");
     }
 }
