@@ -6,8 +6,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.jitrace.acceptance.DemoSite;
+import com.jitrace.acceptance.Running;
 import com.jitrace.rules.ReferenceWork;
 import com.jitrace.rules.TestSize;
+import com.jitrace.rules.WorstDocuments;
+import com.jitrace.rules.WorstPictures;
+import com.jitrace.rules.WorstTables;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,15 +38,64 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A server with half the usual heap gets everything that takes much memory at once: it answers or says that it is busy, and codes are still checked. */
+/** A server with a small heap gets what takes most memory: it answers or says that it is busy, and codes are still checked. */
 @Tag("benchmark")
 @Tag("deep-installation")
 class SmallHeapIT {
     private static final Map<String, String> SETTINGS = Map.of("JITRACE_HEAP_MB", "384");
+
+    /** With the collector of production, for which a large array is hardest to place. */
+    private static final Map<String, String> SMALLEST = Map.of(
+            "JITRACE_HEAP_MB", "256", "JITRACE_JVM_OPTIONS", Running.MEASURED + " -Djitrace.public.wait.millis=60000");
+
+    private static final int AT_ONCE = 4;
+
+    /** Just fewer than the smallest heap takes. */
+    private static final int ROWS_THAT_FIT = 32_000;
+
+    private static final String SALES = "/api/v1/imports?act=sell";
+    private static final String ADOPTIONS = "/api/v1/adoptions";
+    private static final String PICTURES = "/api/v1/pictures";
+    private static final String CAPTURE = "/epcis/capture";
+    private static final String CSV = "text/csv";
+    private static final String JSON = "application/json";
+    private static final String XML = "application/xml";
+    private static final String WEBP = "image/webp";
+    private static final String SHEET = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    /** @param answer a part of the status and the text that the file gets when it is its turn */
+    private record WorstFile(String path, String type, Supplier<byte[]> bytes, String answer) {}
+
+    private static final List<WorstFile> WORST_FILES = List.of(
+            new WorstFile(PICTURES, "image/png", WorstPictures::pngWithMostPixels, "\"picture\""),
+            new WorstFile(PICTURES, WEBP, () -> WorstPictures.webp(1_100, 1_100), "\"picture\""),
+            new WorstFile(PICTURES, WEBP, () -> WorstPictures.webp(6_000, 5_000), "415 "),
+            new WorstFile(PICTURES, WEBP, WorstPictures::webpWithMostTables, "415 "),
+            new WorstFile(PICTURES, WEBP, WorstPictures::webpWithMostTransforms, "415 "),
+            new WorstFile(PICTURES, WEBP, WorstPictures::webpWithLargestFrame, "415 "),
+            new WorstFile(PICTURES, WEBP, WorstPictures::webpWithLargestProfile, "415 "),
+            new WorstFile(CAPTURE, XML, WorstDocuments::epcisXmlWithMostNames, "10000 different names"),
+            new WorstFile(CAPTURE, XML, WorstDocuments::epcisXmlWithMostErrors, "100000 errors"),
+            new WorstFile(CAPTURE, JSON, () -> WorstDocuments.epcisJsonWithMostText(1_000), "memory for documents"),
+            new WorstFile(CAPTURE, JSON, () -> WorstDocuments.epcisJsonWithMostText(460), "202 "),
+            new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithMostValues, "250000 values"),
+            new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithLongestText, "2097152 bytes"),
+            new WorstFile(ADOPTIONS, JSON, WorstDocuments::jsonWithLargestTree, "FIELD_MISSING"),
+            new WorstFile(SALES, CSV, WorstTables::csvWithOneRow, "more than 50 columns"),
+            new WorstFile(SALES, CSV, WorstTables::csvWithOneCell, "more than 1000000 characters"),
+            new WorstFile(SALES, CSV, () -> WorstTables.csvWithMostCells(WorstTables.ROWS), "too little memory"),
+            new WorstFile(SALES, CSV, () -> WorstTables.csvWithMostText(WorstTables.ROWS), "too little memory"),
+            new WorstFile(SALES, CSV, () -> WorstTables.csvWithMostCells(ROWS_THAT_FIT), "201 "),
+            new WorstFile(SALES, CSV, () -> WorstTables.csvWithMostText(ROWS_THAT_FIT), "201 "),
+            new WorstFile(SALES, SHEET, WorstTables::workbookWithMostCells, "too little memory"),
+            new WorstFile(SALES, SHEET, WorstTables::workbookWithMostSharedTexts, "201 "),
+            new WorstFile(SALES, SHEET, WorstTables::workbookWithMostNames, "workbook is damaged"),
+            new WorstFile(SALES, SHEET, WorstTables::workbookWithLargestDirectory, "workbook is damaged"));
 
     /** Files of 8 MB, which together are larger than the heap. */
     private static final int FILES = 60;
@@ -96,6 +149,51 @@ class SmallHeapIT {
         }
     }
 
+    @Test
+    void theWorstFilesOfEachReaderDoNotEndTheSmallestServer() throws Exception {
+        try (DemoSite site = DemoSite.open("least", SMALLEST);
+                ExecutorService clients = Executors.newCachedThreadPool()) {
+            String key = site.apiKey("brand-admin");
+            String item = site.item("OPEN");
+            assertThat(get(item, "")).isEqualTo(200);
+            for (WorstFile file : WORST_FILES) {
+                AtomicBoolean over = new AtomicBoolean();
+                Future<List<Long>> verdicts = clients.submit(() -> verdicts(item, over));
+                List<String> answers;
+                try {
+                    answers = sendAtOnce(site, key, file, clients);
+                } finally {
+                    over.set(true);
+                }
+                System.out.println("small-heap: 256 MB, " + file.type() + " to " + file.path() + ": "
+                        + answers.stream().map(answer -> answer.substring(0, 3)).toList() + ", "
+                        + verdicts.get().size() + " verdicts beside them");
+                assertThat(answers)
+                        .anyMatch(answer -> answer.contains(file.answer()))
+                        .allMatch(answer -> answer.contains(file.answer()) || answer.startsWith("503 "));
+            }
+            assertThat(site.started().server().process().alive()).isTrue();
+        }
+    }
+
+    /** The status and the beginning of the text of each answer. */
+    private List<String> sendAtOnce(DemoSite site, String key, WorstFile file, ExecutorService clients)
+            throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(site.url() + file.path()))
+                .header("Content-Type", file.type())
+                .header("Authorization", "Bearer " + key)
+                .timeout(ANSWERED_WITHIN)
+                .POST(BodyPublishers.ofByteArray(file.bytes().get()))
+                .build();
+        Callable<HttpResponse<String>> upload = () -> http.send(request, BodyHandlers.ofString());
+        List<String> answers = new ArrayList<>();
+        for (Future<HttpResponse<String>> answer : clients.invokeAll(Collections.nCopies(AT_ONCE, upload))) {
+            String text = answer.get().body();
+            answers.add(answer.get().statusCode() + " " + text.substring(0, Math.min(text.length(), 1_000)));
+        }
+        return answers;
+    }
+
     private void moreFilesThanTheHeapHolds(DemoSite site, String key, ExecutorService clients) throws Exception {
         byte[] file = Arrays.copyOf(photo(), 8_000_000);
         HttpRequest.Builder upload = HttpRequest.newBuilder(URI.create(site.url() + "/api/v1/pictures"))
@@ -138,9 +236,8 @@ class SmallHeapIT {
         byte[] photo = photo();
         List<Callable<Integer>> work = new ArrayList<>();
         repeat(PHOTOS, work, () -> post(site, "/api/v1/pictures", key, "image/jpeg", photo));
-        String sheet = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         for (byte[] workbook : List.of(Workbook.withOneNumber("1E999999999"), Workbook.withOneText(30_000, 10_000))) {
-            work.add(() -> post(site, "/api/v1/partrecords/imports", key, sheet, workbook));
+            work.add(() -> post(site, "/api/v1/partrecords/imports", key, SHEET, workbook));
         }
         String form = "f=f&f%3Aname=" + encoded(site.user("brand-user")) + "&f%3Apassword="
                 + encoded(site.password("brand-user"))
