@@ -86,7 +86,9 @@ final class BoundedWebp extends ImageInputStreamImpl {
         require(
                 !type.equals("ICCP") || profileBytes(chunk) <= file.limit(),
                 "a colour profile is larger than its file");
-        require(!lossless || ReadingMemory.isEnoughFor(heapBytes() + canvasPixels * SCALING_BYTES_PER_PIXEL), "the heap is too small for this picture");
+        require(
+                !lossless || ReadingMemory.isEnoughFor(heapBytes() + canvasPixels * SCALING_BYTES_PER_PIXEL),
+                "the heap is too small for this picture");
         allocatedBytesMax = lossless ? THREADS.getCurrentThreadAllocatedBytes() + heapBytes() : Long.MAX_VALUE;
     }
 
