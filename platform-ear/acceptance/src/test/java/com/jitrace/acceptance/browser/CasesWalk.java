@@ -63,9 +63,7 @@ final class CasesWalk {
         Desk brand = office.brandAt("home");
         Page page = brand.page();
         Locator alert = page.locator("[data-testid=alert][data-kind=CONSUMER_REPORT]");
-        assertThat(alert)
-                .containsText(
-                        new String[] {"an item that the record has with a partner"}, BrandOffice.SOON);
+        assertThat(alert).containsText(new String[] {"an item that the record has with a partner"}, BrandOffice.SOON);
         office.brandAt("reports?q=cheap")
                 .click("report")
                 .click("report-case")

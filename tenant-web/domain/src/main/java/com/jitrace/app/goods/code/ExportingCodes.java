@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;

@@ -2,7 +2,6 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.hidden.HiddenCodeRanges;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;

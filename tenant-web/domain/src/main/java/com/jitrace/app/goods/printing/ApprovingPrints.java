@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.hidden.HiddenCodeRanges;
+import com.jitrace.app.goods.code.HiddenCodeRanges;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;

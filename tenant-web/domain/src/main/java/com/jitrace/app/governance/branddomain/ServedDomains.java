@@ -2,7 +2,7 @@ package com.jitrace.app.governance.branddomain;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
-import com.jitrace.app.organisation.snapshot.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;

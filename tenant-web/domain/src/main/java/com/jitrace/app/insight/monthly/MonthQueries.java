@@ -7,7 +7,7 @@ import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Holdings;
-import com.jitrace.app.sync.totals.MovedItems;
+import com.jitrace.app.sync.readmodel.MovedItems;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.HashMap;

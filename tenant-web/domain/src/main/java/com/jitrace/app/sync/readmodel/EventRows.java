@@ -1,7 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.bulkinsert.SimilarRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

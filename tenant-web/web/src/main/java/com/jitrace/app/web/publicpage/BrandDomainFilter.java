@@ -9,7 +9,6 @@ import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwners;
-import com.jitrace.app.web.publicpage.serial.VendorCodes;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.SecurityFilter;

@@ -5,7 +5,6 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.publicpage.serial.VendorCodes;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;

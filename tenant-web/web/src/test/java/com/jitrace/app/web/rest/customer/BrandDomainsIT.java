@@ -6,7 +6,7 @@ import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.snapshot.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;

@@ -1,10 +1,6 @@
-package com.jitrace.app.sync.recalled;
+package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.RunRows;
-import com.jitrace.app.sync.readmodel.Units;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

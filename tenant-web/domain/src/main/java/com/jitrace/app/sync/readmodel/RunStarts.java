@@ -1,4 +1,4 @@
-package com.jitrace.app.sync.runstart;
+package com.jitrace.app.sync.readmodel;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;

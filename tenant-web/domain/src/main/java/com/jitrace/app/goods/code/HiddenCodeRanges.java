@@ -1,4 +1,4 @@
-package com.jitrace.app.goods.hidden;
+package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.publicpage.serial;
+package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.PublicSerials;
 import com.jitrace.app.goods.code.CodeLookup;

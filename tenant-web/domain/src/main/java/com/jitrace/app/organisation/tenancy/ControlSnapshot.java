@@ -1,6 +1,5 @@
-package com.jitrace.app.organisation.snapshot;
+package com.jitrace.app.organisation.tenancy;
 
-import com.jitrace.app.organisation.tenancy.Databases;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;

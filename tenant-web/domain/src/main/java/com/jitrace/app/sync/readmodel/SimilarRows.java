@@ -1,4 +1,4 @@
-package com.jitrace.app.sync.bulkinsert;
+package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
-package com.jitrace.app.sync.totals;
+package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.EventRows;
 import java.util.List;
 import org.hibernate.Session;
 
