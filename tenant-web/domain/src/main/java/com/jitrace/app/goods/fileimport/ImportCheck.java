@@ -19,6 +19,7 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,6 +49,9 @@ final class ImportCheck {
         /** Adopted serials as codes, and the SGTINs of cases as ids. */
         Map<String, String> translate(List<String> texts);
 
+        /** Those of these texts that fit several adopted serials. */
+        Set<String> ambiguous(List<String> texts);
+
         Map<Code, IssuedItem> locate(List<Code> codes);
 
         /** Issued codes that differ from the typed text by one typing error. */
@@ -64,6 +68,7 @@ final class ImportCheck {
     private final TillColumns till;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private final Map<String, String> plain = new HashMap<>();
+    private final Set<String> ambiguous = new HashSet<>();
     private int suggestedCodes;
 
     ImportCheck(FileCheck check, long now, CodeTable codes, PartnerTable partners) {
@@ -85,12 +90,15 @@ final class ImportCheck {
         Map<Code, IssuedItem> located = new HashMap<>(codes.locate(labels.stream()
                 .flatMap(label -> Code.read(label.serial()).stream())
                 .toList()));
-        plain.putAll(codes.translate(IntStream.range(0, rows.size())
+        List<String> unread = IntStream.range(0, rows.size())
                 .filter(at -> Code.read(labels.get(at).serial())
                         .filter(located::containsKey)
                         .isEmpty())
                 .mapToObj(at -> rows.get(at).text(MovementColumns.CODE))
-                .toList()));
+                .toList();
+        plain.putAll(codes.translate(unread));
+        ambiguous.addAll(codes.ambiguous(
+                unread.stream().filter(text -> !plain.containsKey(text)).toList()));
         located.putAll(codes.locate(plain.values().stream()
                 .flatMap(text -> Code.read(text).stream())
                 .toList()));
@@ -141,7 +149,9 @@ final class ImportCheck {
             return Optional.of(unit(typed)).filter(unit -> isFirst(row, unit)).map(Selection.Found::ofUnit);
         }
         Optional<Code> code = Code.read(plain.getOrDefault(typed, label.serial()));
-        if (code.isEmpty()) {
+        if (ambiguous.contains(typed)) {
+            check.fault(row.fault(MovementColumns.CODE, "capture.ambiguous").withCode("CODE_AMBIGUOUS"));
+        } else if (code.isEmpty()) {
             check.fault(
                     typed.isEmpty()
                             ? MovementProblem.CODE_MISSING.in(row, MovementColumns.CODE)

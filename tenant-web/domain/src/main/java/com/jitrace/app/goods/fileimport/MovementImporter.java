@@ -166,6 +166,11 @@ public class MovementImporter implements Importer {
             }
 
             @Override
+            public Set<String> ambiguous(List<String> texts) {
+                return visibleCodes.ambiguous(self, texts);
+            }
+
+            @Override
             public Map<Code, IssuedItem> locate(List<Code> codes) {
                 return visibleCodes.locate(self, codes);
             }

@@ -193,6 +193,12 @@ class CheckingPackings {
         return visibleCodes.read(unitOfWork.user().organisation(), scanned);
     }
 
+    boolean isAmbiguous(String scanned) {
+        return !visibleCodes
+                .ambiguous(unitOfWork.user().organisation(), List.of(scanned))
+                .isEmpty();
+    }
+
     String label(Code code) {
         return visibleCodes.label(code);
     }

@@ -127,7 +127,9 @@ public class PackingByScans {
 
     private List<Refusal> add(Station station, String text) {
         Optional<Code> code = Optional.ofNullable(checking.read(List.of(text)).get(text));
-        if (code.isEmpty()) {
+        if (code.isEmpty() && checking.isAmbiguous(text)) {
+            return refused("capture.ambiguous");
+        } else if (code.isEmpty()) {
             boolean keyboard =
                     !checking.ownItems(LabelText.onOtherKeyboards(text)).isEmpty();
             return refused(keyboard ? "capture.keyboard" : "capture.mistyped");

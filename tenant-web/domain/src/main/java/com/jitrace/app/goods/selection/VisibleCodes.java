@@ -79,10 +79,15 @@ public class VisibleCodes {
         return plain;
     }
 
+    /** See {@link CodeLookup#ambiguous}. */
+    public Set<String> ambiguous(OrganisationId self, List<String> texts) {
+        return codeLookup.ambiguous(self, texts);
+    }
+
     /** These refusals of texts that named no item, with the true reason for those that fit several. */
     public List<Refusal> explained(OrganisationId self, List<Refusal> unread) {
         Set<String> ambiguous =
-                codeLookup.ambiguous(self, unread.stream().map(Refusal::subject).toList());
+                ambiguous(self, unread.stream().map(Refusal::subject).toList());
         return unread.stream()
                 .map(one -> ambiguous.contains(one.subject()) ? new Refusal(one.subject(), "capture.ambiguous") : one)
                 .toList();

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ImportCheckTest {
@@ -172,6 +173,11 @@ class ImportCheckTest {
     }
 
     private static final class Issued implements ImportCheck.CodeTable {
+        @Override
+        public Set<String> ambiguous(List<String> texts) {
+            return Set.of();
+        }
+
         @Override
         public Map<String, String> translate(List<String> texts) {
             return Map.of();

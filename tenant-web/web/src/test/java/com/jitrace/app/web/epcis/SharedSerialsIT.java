@@ -61,6 +61,9 @@ class SharedSerialsIT {
         dealer.record("receipts", send(RIVAL, atRival, ALONE).all());
 
         assertThat(dealer.post("sales", scan).faults()).containsExactly("capture.ambiguous");
+        assertThat(dealer.csv("imports?act=sell", "code,region", serial + ",DE-HH")
+                        .text())
+                .contains("CODE_AMBIGUOUS", "Several items have this serial");
     }
 
     @Test
