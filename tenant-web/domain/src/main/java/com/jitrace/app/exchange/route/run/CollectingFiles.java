@@ -12,6 +12,8 @@ import com.jitrace.app.exchange.route.transport.RouteFiles;
 import com.jitrace.app.exchange.route.transport.RouteFiles.ListedFile;
 import com.jitrace.app.exchange.route.transport.RouteFiles.Tray;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
@@ -43,6 +45,16 @@ class CollectingFiles {
     private static final int IN_WORK_MAX = 20;
     private static final int WATCHED_MAX = 500;
     private static final int NAME_BYTES_MAX = 180;
+    private static final int SMALL_FILE_BYTES_MAX = 512 << 10;
+    private static final long READING_BYTES_PER_LARGE_FILE = 128L << 20;
+    private static final long WAIT_MILLIS_MAX = 10_000;
+
+    /** A file is in memory as a whole before its reader reserves more. */
+    private static final Slots LARGE_FILES = new Slots(
+            "large files of routes",
+            (int) Math.max(1, ReadingMemory.bytes() / READING_BYTES_PER_LARGE_FILE),
+            WAIT_MILLIS_MAX);
+
     private static final String READY = ".ready";
     private static final Pattern UNFINISHED = Pattern.compile("(?is)[.~].*|.*\\.(part|filepart|tmp|ready)");
     private static final Pattern STAMP = Pattern.compile("^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}-");
@@ -66,7 +78,7 @@ class CollectingFiles {
             int open = 0;
             for (ListedFile file :
                     files.list(Tray.WORK).stream().limit(IN_WORK_MAX).toList()) {
-                open += answer(route, kind, files, file.name()) ? 0 : 1;
+                open += answerInTurn(route, kind, files, file.name(), file.bytes()) ? 0 : 1;
             }
             List<ListedFile> arrived = files.list(Tray.IN);
             for (ListedFile file :
@@ -77,7 +89,7 @@ class CollectingFiles {
                     files.delete(Tray.IN, file.name() + READY);
                 }
                 files.move(Tray.IN, file.name(), Tray.WORK, stamped);
-                answer(route, kind, files, stamped);
+                answerInTurn(route, kind, files, stamped, file.bytes());
             }
             if (route.place() == RoutePlace.FOLDER) {
                 deleteOld(files);
@@ -126,6 +138,13 @@ class CollectingFiles {
         }
         return TIME.format(Instant.ofEpochMilli(unitOfWork.now())) + "-"
                 + unitOfWork.newId().substring(0, 8) + "-" + end;
+    }
+
+    private boolean answerInTurn(Route route, RouteKind kind, RouteFiles files, String stamped, long bytes)
+            throws IOException {
+        try (Slots.Slot turn = bytes > SMALL_FILE_BYTES_MAX ? LARGE_FILES.take() : () -> {}) {
+            return answer(route, kind, files, stamped);
+        }
     }
 
     /** False while the file stays in {@code work}. */

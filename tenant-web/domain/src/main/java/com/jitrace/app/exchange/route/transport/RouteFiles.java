@@ -57,12 +57,17 @@ public record RouteFiles(Path root) {
         }
     }
 
-    /** Cut off after so many bytes. */
+    /** Cut off after so many bytes. It takes no more memory than its result. */
     public byte[] read(Tray tray, String name, int bytesMax) throws IOException {
         Path file = made(tray).resolve(name);
         try (InputStream in =
                 isLocal() ? Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS) : Files.newInputStream(file)) {
-            return in.readNBytes(bytesMax);
+            byte[] content = new byte[(int) Math.min(bytesMax, Files.size(file))];
+            boolean isFull = in.readNBytes(content, 0, content.length) == content.length;
+            if (!isFull || (content.length < bytesMax && in.read() != -1)) {
+                throw new IOException(name + " changed while it was read");
+            }
+            return content;
         }
     }
 
