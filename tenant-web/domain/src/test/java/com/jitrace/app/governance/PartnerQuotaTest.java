@@ -65,9 +65,10 @@ class PartnerQuotaTest {
                             .contains(former.id().value()))
                     .isEqualTo(days > 30);
         }
+        Sql restored =
+                Sql.of("UPDATE rm_authorisation SET revoked_at = 0 WHERE to_party = ?", former.party(channel.brand()));
         application.the(Databases.class).of(channel.brand().id(), session -> {
-            Sql.of("UPDATE rm_authorisation SET revoked_at = 0 WHERE to_party = ?", former.party(channel.brand()))
-                    .execute(session);
+            restored.execute(session);
             return true;
         });
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.consent;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -16,7 +16,7 @@ interface SupplyConsentRepository {
 
     /** Each change begins with this. Any typed text is an id. */
     default Optional<SupplyConsent> lock(String id) {
-        return Optional.ofNullable(session().find(SupplyConsent.class, Sql.ascii(id), LockModeType.PESSIMISTIC_WRITE));
+        return RowLocks.lock(session(), SupplyConsent.class, Sql.ascii(id));
     }
 
     /** An existing one stays as it is. */
