@@ -2,6 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.StoredReports;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.Accounts;
@@ -26,6 +27,10 @@ import org.hibernate.Session;
 public class WorkingOnCases {
     public static final int PHOTOS_MAX = 12;
     public static final int CAPTION_CHARACTERS_MAX = 200;
+
+    /** One report of a faulty product says nothing about its code. */
+    private static final List<ReportKind> DOUBTING_THE_CODE = List.of(
+            ReportKind.COPIED, ReportKind.UNAUTHORISED_SELLER, ReportKind.CODE_MISSING, ReportKind.FOREIGN_LINK);
 
     private record ReportedItem(String ref, int itemIndex) {}
 
@@ -83,8 +88,9 @@ public class WorkingOnCases {
         Alerts alerts = new Alerts(session);
         alerts.namePartner(id);
         Sql.of(
-                        "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> ''",
-                        id)
+                        "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> '' AND r.kind IN (?)",
+                        id,
+                        DOUBTING_THE_CODE.stream().map(ReportKind::name).toList())
                 .list(session, ReportedItem.class)
                 .forEach(item -> alerts.addCode(id, item.ref(), item.itemIndex()));
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.merkle.Hash;
@@ -42,32 +41,13 @@ public final class ClaimRights {
         return has(Sql.of("granted_key = ? AND granted_sequence = ?", Sql.ascii(key), item.sequence()));
     }
 
-    void keepReceipt(String code, long until, Grantor maker) {
+    void keepReceipt(String code, long until) {
         set(Sql.of(
-                "receipt_hash = ?, receipt_sale = ?, receipt_sequence = ?, receipt_until = ?, ?",
+                "receipt_hash = ?, receipt_sale = ?, receipt_sequence = ?, receipt_until = ?",
                 hash(code),
                 sale(),
                 item.sequence(),
-                until,
-                maker.assignments()));
-    }
-
-    /** Empty unless a receipt code is open. */
-    Optional<Grantor> receiptMaker() {
-        return Sql.of(
-                        "SELECT " + Grantor.COLUMNS + " FROM owner_claim_right WHERE item = ? AND ?",
-                        item.id(),
-                        openReceipt())
-                .first(session, Grantor::read);
-    }
-
-    void endReceiptOf(Grantor maker) {
-        Sql.of(
-                        "UPDATE owner_claim_right SET receipt_until = 0 WHERE item = ? AND (" + Grantor.COLUMNS
-                                + ") = (?)",
-                        item.id(),
-                        maker.values())
-                .execute(session);
+                until));
     }
 
     boolean isReceipt(String code) {

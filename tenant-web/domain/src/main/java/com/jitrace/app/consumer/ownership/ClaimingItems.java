@@ -35,16 +35,9 @@ public class ClaimingItems {
     private final CodeLookup codes;
     private final Commitments commitments;
     private final Events events;
-    private final ReceiptCodeService receiptCodes;
 
     @Inject
-    ClaimingItems(
-            OwnerRelay relay,
-            CodeLookup codes,
-            Commitments commitments,
-            Events events,
-            ReceiptCodeService receiptCodes) {
-        this.receiptCodes = receiptCodes;
+    ClaimingItems(OwnerRelay relay, CodeLookup codes, Commitments commitments, Events events) {
         this.relay = relay;
         this.codes = codes;
         this.commitments = commitments;
@@ -95,7 +88,6 @@ public class ClaimingItems {
                         key, Tag.CLAIM.before(Claim.signed(item.chain(), item.name(), key, item.sequence())), sig)) {
             return OwnerRefusal.SIGNATURE.answer();
         }
-        receiptCodes.endIfOrphaned(item);
         Claim claim = new Claim(item.name(), Optional.empty(), key, sig);
         Optional<Purchase> buyersWord = purchase.filter(said -> !sold);
         return relay.alone(

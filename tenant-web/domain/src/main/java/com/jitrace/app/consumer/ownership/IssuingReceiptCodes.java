@@ -27,7 +27,7 @@ public class IssuingReceiptCodes {
 
     private final UnitOfWork unitOfWork;
     private final OwnableItems items;
-    private final ReceiptCodeService receiptCodes;
+    private final OwnerRelay relay;
     private final Organisations organisations;
     private final BaseUrl base;
     private final CodeLookup codeLookup;
@@ -36,14 +36,14 @@ public class IssuingReceiptCodes {
     IssuingReceiptCodes(
             UnitOfWork unitOfWork,
             OwnableItems items,
-            ReceiptCodeService receiptCodes,
+            OwnerRelay relay,
             Organisations organisations,
             BaseUrl base,
             CodeLookup codeLookup) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
-        this.receiptCodes = receiptCodes;
+        this.relay = relay;
         this.organisations = organisations;
         this.base = base;
     }
@@ -75,9 +75,7 @@ public class IssuingReceiptCodes {
     /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
     private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
         if (!item.hadForeignReturn()
-                || unitOfWork.inDatabaseOf(
-                        item.issued().brand(),
-                        session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
+                || relay.read(item, session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
             return Optional.empty();
         }
         return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
@@ -91,8 +89,10 @@ public class IssuingReceiptCodes {
         }
         String secret = unitOfWork.newId();
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
-        receiptCodes.keep(item, secret, expires, unitOfWork.user());
-        return OwnerAnswer.of(new ReceiptCode(
-                new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
+        return relay.alone(item, session -> {
+            new ClaimRights(session, item).keepReceipt(secret, expires.toEpochMilli());
+            return OwnerAnswer.of(new ReceiptCode(
+                    new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
+        });
     }
 }

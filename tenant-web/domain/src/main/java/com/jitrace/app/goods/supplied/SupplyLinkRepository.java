@@ -2,9 +2,11 @@ package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -34,6 +36,22 @@ public class SupplyLinkRepository {
     public void voidAll(String party, String ref, long now) {
         Sql.of("UPDATE supply_link SET voided_at = ? WHERE party = ? AND ref = ? AND voided_at = 0", now, party, ref)
                 .execute(session);
+    }
+
+    /** The parties whose voided supplies of any of these items are still in their customers' records. */
+    public List<String> voidedSuppliers(BatchItems items) {
+        return Sql.of("SELECT * FROM supply_link WHERE ref = ? AND voided_at > 0", items.batch())
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString("party"), Pairing.read(row).supplied()))
+                .stream()
+                .filter(link -> items.ranges().ranges().stream()
+                        .anyMatch(range -> !link.getValue()
+                                .get(range.first(), range.last() + 1)
+                                .isEmpty()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Empty if it was voided. */

@@ -63,7 +63,10 @@ public class SupplyConsent {
     void change(SupplyConsentState next, long now) {
         state = next;
         approval = "";
-        supplied = supplied && next != SupplyConsentState.VOIDED;
+        if (next == SupplyConsentState.VOIDED) {
+            supplied = false;
+            recalledAt = 0;
+        }
         changedAt = now;
     }
 
@@ -107,7 +110,7 @@ public class SupplyConsent {
         return changedAt;
     }
 
-    /** When the customer, or one of its own, last recalled supplied items; 0 if never. */
+    /** When the customer, or one of its own, last recalled supplied items; 0 if never, or if that supply was voided. */
     public long getRecalledAt() {
         return recalledAt;
     }

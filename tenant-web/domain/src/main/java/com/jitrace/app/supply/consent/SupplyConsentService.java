@@ -22,7 +22,8 @@ public class SupplyConsentService {
     static final String CONSENT = "consent";
 
     /** @param approval the id of a request about it that waits for a second administrator */
-    public record ListedConsent(SupplyConsent consent, SupplyNames names, Optional<String> approval) {}
+    public record ListedConsent(
+            SupplyConsent consent, SupplyNames names, Optional<String> approval, boolean awaitsVoiding) {}
 
     public sealed interface Outcome permits Asked, NotAsked, Unknown {}
 
@@ -85,7 +86,7 @@ public class SupplyConsentService {
     public boolean end(String id) {
         Optional<ListedConsent> found = find(id);
         found.ifPresent(one -> unitOfWork.inTransaction(() -> {
-            decisions.end(id, one.names().summary());
+            decisions.end(id, one.names().summary(), one.awaitsVoiding());
             return true;
         }));
         return found.isPresent();
@@ -117,10 +118,13 @@ public class SupplyConsentService {
     }
 
     private ListedConsent listed(SupplyConsent consent) {
+        Optional<ApprovalRequest> waiting = waitingRequest(consent);
         return new ListedConsent(
                 consent,
                 names.of(unitOfWork.user().organisation(), consent.getParty(), consent.getProductId()),
-                waitingRequest(consent).map(ApprovalRequest::id));
+                waiting.map(ApprovalRequest::id),
+                waiting.filter(request -> request.kind().equals(SupplyVoidingApproval.KIND))
+                        .isPresent());
     }
 
     private Optional<ApprovalRequest> waitingRequest(SupplyConsent consent) {

@@ -54,14 +54,14 @@ class SupplyDecisionService {
         });
     }
 
-    /** Also withdraws a request for approval. */
-    void end(String id, String summary) {
+    /** Also withdraws a request to allow the supply; one to void it goes on waiting. */
+    void end(String id, String summary, boolean awaitsVoiding) {
         SupplyConsent consent = consents.lock(id).orElseThrow();
-        if (consent.getState().hasEnded()) {
-            consent.await("");
-        } else {
+        String request = awaitsVoiding ? consent.getApproval() : "";
+        if (!consent.getState().hasEnded()) {
             change(consent, SupplyConsentState.ENDED, SecurityEvent.Kind.SUPPLY_ENDED, summary);
         }
+        consent.await(request);
     }
 
     private Decidable.Execution execute(ApprovalRequest request, Consumer<SupplyConsent> decision) {

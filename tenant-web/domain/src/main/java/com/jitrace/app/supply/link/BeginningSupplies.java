@@ -91,6 +91,7 @@ class BeginningSupplies implements ManufacturerSupplies {
                                 .toString(),
                         "supply.on-hold"))
                 .forEach(refusals::add);
+        permissions.voidedRefusal(supplier, items).ifPresent(refusals::add);
         // a maker is asked only about goods that the customer would take
         return refusals.isEmpty()
                 ? permissions.consentRefusals(

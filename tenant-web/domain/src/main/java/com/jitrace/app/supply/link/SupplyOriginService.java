@@ -4,7 +4,9 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -59,6 +61,14 @@ public class SupplyOriginService {
         return databases.readOnly(batch.brand(), () -> links.standingBatches(party, batch.productId())).stream()
                 .flatMap(ref -> withOriginals(ref).stream())
                 .anyMatch(original -> original.productId().equals(originalProductId));
+    }
+
+    /** Whether the customer still has a stand-in for any of these items from a supply that was voided. */
+    boolean wereVoided(BatchItems items, OrganisationId customer) {
+        return codeLookup.findBatch(items.batch()).stream()
+                .flatMap(batch -> databases.readOnly(batch.brand(), () -> links.voidedSuppliers(items)).stream())
+                .flatMap(party -> organisations.partyById(party).stream())
+                .anyMatch(supplier -> supplier.tenant().equals(customer));
     }
 
     /** The originals of these items in each tier, as far as their supplies stand; none for items that are no stand-ins. */

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
 import com.jitrace.app.supply.consent.SupplyRequestService;
+import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -51,6 +52,14 @@ class SupplyPermissionService {
             case OFFERED -> Optional.of(new Refusal("", "supply.not-accepted"));
             case ENDED -> Optional.of(new Refusal("", "partners.not-for-shipping"));
         };
+    }
+
+    /** Voiding leaves the customer's records as they are, so their serials are still taken there. */
+    Optional<Refusal> voidedRefusal(Party supplier, List<BatchItems> items) {
+        return items.stream()
+                .filter(some -> origins.wereVoided(some, supplier.tenant()))
+                .findFirst()
+                .map(some -> new Refusal(some.batch(), "supply.voided-items"));
     }
 
     /** A maker that was never asked is asked now. */

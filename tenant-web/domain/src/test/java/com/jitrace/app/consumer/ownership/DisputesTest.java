@@ -21,8 +21,6 @@ import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -101,8 +99,6 @@ class DisputesTest {
         done(cheat.claim());
 
         assertThat(alerts(buyer)).containsExactly(AlertKind.FAR_CHECK_REGISTRATION);
-        assertThat(buyer.item().verdict().reasons())
-                .noneMatch(reason -> reason.detail().equals("history.under-review"));
     }
 
     @Test
@@ -183,18 +179,6 @@ class DisputesTest {
 
         APPLICATION.clock().move(Duration.ofMinutes(31));
         assertThat(WINE.asShop(buyer::receiptCode)).isEqualTo(OwnerRefusal.NOT_JUST_SOLD.answer());
-    }
-
-    @Test
-    void aReceiptCodeEndsWithTheAccountThatMadeItAndTheHiddenCodeWorksAgain() {
-        WINE.sell(bottle);
-        SignedIn cashier = WINE.shop().anotherPerson(Role.CLERK);
-        OwnerAnswer<IssuingReceiptCodes.ReceiptCode> kept = APPLICATION.as(cashier, cheat::receiptCode);
-        assertThat(WINE.asShop(() -> APPLICATION.the(Team.class).disable(cashier.accountId())))
-                .isEqualTo(new Team.Done());
-
-        assertThat(cheat.claimByReceipt(kept)).isEqualTo(OwnerRefusal.RECEIPT_ENDED.answer());
-        done(buyer.claim());
     }
 
     @Test

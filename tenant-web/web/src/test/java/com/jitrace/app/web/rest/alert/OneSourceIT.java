@@ -156,6 +156,15 @@ class OneSourceIT {
     }
 
     @Test
+    void takingTheCaseOfAFaultyProductChangesNoPage() {
+        report(0, home + "0:0:0:0:1", ReportKind.FAULTY);
+
+        take(only());
+
+        assertThat(isGoodNews(0)).isTrue();
+    }
+
+    @Test
     void aReportByRestHasItsSourceAndAskingThePartnerNamesIt() {
         for (int twice = 0; twice < 2; twice++) {
             ApiClient.VISITOR
@@ -213,12 +222,16 @@ class OneSourceIT {
     }
 
     private Reporting.Outcome report(int item, String address) {
+        return report(item, address, ReportKind.COPIED);
+    }
+
+    private Reporting.Outcome report(int item, String address, ReportKind kind) {
         try (Caller.Visit visit = new Caller(address).enter()) {
             return APPLICATION
                     .the(Reporting.class)
                     .report(
                             new ProblemReport.Subject("", tins.code(item), "MATCH"),
-                            new ReportWords(ReportKind.COPIED, "Seen twice", "", "", ""),
+                            new ReportWords(kind, "Seen twice", "", "", ""),
                             List.of(),
                             new Answered("en", "{}", new byte[0]));
         }

@@ -141,6 +141,22 @@ class SupplyConsentIT {
     }
 
     @Test
+    void aVoidingOutlastsAnEndAndItsItemsAreNotSuppliedToThatCustomerAgain() {
+        SupplyLine line = direct().allowedBy(MAKER, gtin);
+        line.ship(locks.items(0, 0));
+        String voiding = line.ask(MAKER, gtin, "/voidings");
+        MAKER.admin.post(line.consentPath(MAKER, gtin) + "/endings", Body.EMPTY).expect(204);
+        MAKER.approve(voiding);
+        assertThat(line.consent(MAKER, gtin).getString("state")).isEqualTo("VOIDED");
+
+        MAKER.admin.record("returns", locks.items(0, 0).in("DE-HH"));
+        line.allowedBy(MAKER, gtin);
+
+        assertThat(line.send(locks.items(0, 1)).faults()).containsExactly("supply.voided-items");
+        line.ship(locks.items(1, 1));
+    }
+
+    @Test
     void aVoidedSupplyStillCarriesWarningsAndUndoesNoLaterSale() {
         SupplyLine line = direct().allowedBy(MAKER, gtin);
         line.deliver(locks.codes().subList(0, 3));
