@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * How areas lie in each other. An area is a country ({@code ES}), one of its regions ({@code ES-CT}), a part of a region ({@code ES-B}), or
- * {@code *} for everywhere.
+ * How areas lie in each other. An area is a country ({@code ES}), one of its regions ({@code ES-CT}), a part of a region ({@code ES-B}), one of
+ * the {@link Divisions} below them, or {@code *} for everywhere.
  */
 public final class Areas {
     /** The chain takes only codes in the form of a region, so an entry that knows only its country has this ending, which ISO 3166-2 does not use. */
@@ -30,6 +30,19 @@ public final class Areas {
     /** The ISO 3166-1 code; "" and "*" stay as they are. */
     public static String country(String area) {
         return area.length() > 2 ? area.substring(0, 2) : area;
+    }
+
+    /** The ISO 3166 area in which a division lies, or in which the town of a radius lies; any other area stays as it is. */
+    public static String region(String area) {
+        return Divisions.chinese(area)
+                .map(division -> division.province().code())
+                .or(() -> TownArea.of(area).map(town -> town.town().city().area()))
+                .orElse(area);
+    }
+
+    /** The ISO 3166 areas that an area touches; only a radius can touch several. */
+    public static List<String> regions(String area) {
+        return TownArea.of(area).map(TownArea::regions).orElseGet(() -> List.of(region(area)));
     }
 
     /** Whether it is a known country or region. */
@@ -67,6 +80,16 @@ public final class Areas {
     /** Whether all of the inner area lies in the outer one; "" lies nowhere. */
     public static boolean contains(String outer, String inner) {
         String area = fromChain(outer);
+        Optional<ChineseDivision> division = Divisions.chinese(inner);
+        if (division.isPresent()) {
+            return area.equals(inner) || contains(area, division.get().parentCode());
+        }
+        Optional<TownArea> town = TownArea.of(inner);
+        if (town.isPresent()) {
+            return TownArea.of(area)
+                    .map(around -> around.contains(town.get()))
+                    .orElseGet(() -> town.get().liesIn(area));
+        }
         return !inner.isEmpty()
                 && (area.equals("*")
                         || area.equals(country(inner))
@@ -76,7 +99,16 @@ public final class Areas {
 
     /** Whether a place can be in both areas. */
     public static boolean overlap(String one, String other) {
-        return contains(one, other) || contains(other, one);
+        return contains(one, other) || contains(other, one) || reaches(one, other) || reaches(other, one);
+    }
+
+    private static boolean reaches(String radius, String area) {
+        return TownArea.of(radius)
+                .filter(around -> around.kilometres() > 0)
+                .filter(around -> TownArea.of(area)
+                        .map(town -> around.kilometresTo(town) <= around.kilometres() + town.kilometres())
+                        .orElseGet(() -> overlap(around.regions(), area)))
+                .isPresent();
     }
 
     public static boolean overlap(Collection<String> some, String other) {

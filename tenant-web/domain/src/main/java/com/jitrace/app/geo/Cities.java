@@ -1,5 +1,6 @@
 package com.jitrace.app.geo;
 
+import java.util.stream.IntStream;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
@@ -38,6 +39,11 @@ public final class Cities {
             return language.equals(Language.CHINESE) && !chinese.isEmpty() ? chinese : name;
         }
 
+        /** Its region, or its country if that has none. */
+        String area() {
+            return region.isEmpty() ? country : region;
+        }
+
         /** The region's name, or the country's. */
         public String where(Language language) {
             return region.isEmpty() ? Regions.countryName(country, language) : Regions.name(region, language);
@@ -46,6 +52,14 @@ public final class Cities {
 
     /** A point in degrees. */
     public record Point(double latitude, double longitude) {}
+
+    /**
+     * A city of GeoNames with its position.
+     *
+     * @param part the second level of ISO 3166-2, or ""
+     * @param inhabitants 0 below 15,000
+     */
+    record Located(City city, String part, Point point, int inhabitants) {}
 
     /**
      * @param part the second level of ISO 3166-2, or ""
@@ -87,13 +101,53 @@ public final class Cities {
 
     /** Cities with this whole name in any language, the largest first. */
     public static List<City> called(String typed) {
-        return matching(all(typed));
+        List<City> official = official(typed);
+        return official.isEmpty() ? matching(all(typed)) : official;
+    }
+
+    /** China's official names beat the names that towns elsewhere have in Chinese. */
+    private static List<City> official(String typed) {
+        return ChineseAddress.read(typed).wholeNames().stream()
+                .filter(division -> !division.isProvince() || division.isMunicipality())
+                .map(division -> division.isProvince()
+                        ? new City(Regions.shortName(division.code(), Language.ENGLISH), division.name(), "CN", division.code())
+                        : new City(division.englishInProvince(), division.chineseInProvince(), "CN", division.province().code()))
+                .toList();
+    }
+
+    /** GeoNames' cities with this whole name, the largest first. */
+    static Stream<Located> located(String typed) {
+        return Indexed.NAMES.find(typed).stream().map(Cities::located);
+    }
+
+    /** The cities from 15,000 inhabitants. */
+    static Stream<Located> large() {
+        return IntStream.range(0, Loaded.ALL.size())
+                .filter(city -> Indexed.NAMES.inhabitants(city) > 0)
+                .mapToObj(Cities::located);
+    }
+
+    /** The cities of a town's country within a radius of it. */
+    static Stream<Located> around(Located town, int kilometres) {
+        return IntStream.range(0, Loaded.ALL.size())
+                .filter(city -> Loaded.ALL.get(city).city().country().equals(town.city().country()))
+                .mapToObj(Cities::located)
+                .filter(other -> ImplausibleTravel.kilometres(town.point(), other.point()) <= kilometres);
+    }
+
+    private static Located located(int city) {
+        Entry entry = Loaded.ALL.get(city);
+        return new Located(
+                entry.city(), entry.part(), new Point(entry.latitude(), entry.longitude()), Indexed.NAMES.inhabitants(city));
     }
 
     /** The region in which all cities with this whole name lie; empty when that would be a guess. */
     public static Optional<String> onlyRegion(String typed) {
-        List<String> regions =
-                all(typed).map(entry -> entry.city().region()).distinct().toList();
+        List<City> official = official(typed);
+        List<String> regions = (official.isEmpty() ? all(typed).map(Entry::city) : official.stream())
+                .map(City::region)
+                .distinct()
+                .toList();
         return regions.size() == 1 && !regions.getFirst().isEmpty()
                 ? Optional.of(regions.getFirst())
                 : Optional.empty();
@@ -106,6 +160,9 @@ public final class Cities {
 
     /** The same among the cities of an area. */
     static Optional<String> dominantRegion(String typed, String area) {
+        if (Areas.contains(area, "CN") && !official(typed).isEmpty()) {
+            return onlyRegion(typed);
+        }
         List<Integer> found = Indexed.NAMES.find(typed).stream()
                 .filter(city -> Areas.contains(area, Loaded.ALL.get(city).city().country()))
                 .toList();
@@ -129,9 +186,12 @@ public final class Cities {
 
     /** The regions of all cities with this whole name, those of the largest first. A country without regions stands for itself. */
     static List<String> regionsOf(String typed) {
-        return all(typed)
+        List<City> official = official(typed);
+        Stream<City> others = all(typed)
                 .map(Entry::city)
-                .map(city -> city.region().isEmpty() ? city.country() : city.region())
+                .filter(city -> official.isEmpty() || !city.country().equals("CN"));
+        return Stream.concat(official.stream(), others)
+                .map(City::area)
                 .distinct()
                 .toList();
     }

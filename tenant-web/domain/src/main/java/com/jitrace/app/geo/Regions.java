@@ -117,8 +117,18 @@ public final class Regions {
                 .toList();
     }
 
-    /** The regions with this code or name, in any language; accents, case and the endings 市, 省 and 区 are ignored. */
+    /**
+     * The regions with this code or name, in any language; accents, case and the endings 市, 省 and 区 are ignored. An official name of China names
+     * only its own place: 河南省 is not Hà Nam, and 海南区 is not Hainan.
+     */
     public static List<String> named(String typed) {
+        List<ChineseDivision> official = ChineseAddress.read(typed).wholeNames();
+        if (!official.isEmpty()) {
+            return official.stream()
+                    .filter(ChineseDivision::isProvince)
+                    .map(ChineseDivision::code)
+                    .toList();
+        }
         String wanted = Spelling.fold(typed);
         return Stream.of(Indexed.USUAL, Indexed.FURTHER)
                 .flatMap(names -> Stream.of(wanted, wanted.replaceFirst("(市|省|自治区|区)$", ""))
@@ -136,13 +146,17 @@ public final class Regions {
 
     /**
      * The region that a user typed: by its code ("de-hh"), by a complete suggestion ("DE-HH · Hamburg, Germany"), or by a name that only one region
-     * has. Empty when there is none or several.
+     * has, or by a Chinese address. Empty when there is none or several.
      */
     public static Optional<String> read(String typed) {
         Optional<String> code =
                 code(Spelling.plain(typed).split("[\\s·,]+", 2)[0]).filter(Regions::known);
         if (code.isPresent()) {
             return code;
+        }
+        ChineseAddress address = ChineseAddress.read(typed);
+        if (address.official()) {
+            return address.certain().map(division -> division.province().code());
         }
         // without its dash, a code is also a word: "Inga" is not IN-GA
         List<String> named = named(typed).stream()
@@ -223,9 +237,16 @@ public final class Regions {
                         EditDistance.distance(wanted, Spelling.fold(names[2]))));
     }
 
-    /** "Shanghai, China"; an unknown code is returned unchanged. */
+    /** Any area as its readers write it: "Shantou, Guangdong, China", or 广东省汕头市. An unknown code is returned unchanged. */
     public static String name(String code, Language language) {
-        if (!NAMES.containsKey(code)) {
+        Optional<ChineseDivision> division = ChineseDivision.of(code);
+        if (division.isPresent() && language.equals(Language.CHINESE)) {
+            return division.get().province().name() + division.get().chineseInProvince();
+        } else if (division.isPresent() && !division.get().isProvince()) {
+            return within(division.get().english(), name(division.get().parentCode(), language), language);
+        } else if (TownArea.of(code).isPresent()) {
+            return TownArea.of(code).get().name(language);
+        } else if (!NAMES.containsKey(code)) {
             return Areas.fromChain(code).matches("[A-Z]{2}") ? countryName(Areas.country(code), language) : code;
         }
         String region = regionName(code, language);
@@ -233,9 +254,15 @@ public final class Regions {
         return within(region, country, language);
     }
 
-    /** "Shanghai", without its country; an unknown code is returned unchanged. */
+    /** The last part of an area's name, like "Shanghai" or 汕头市; an unknown code is returned unchanged. */
     public static String shortName(String code, Language language) {
-        return NAMES.containsKey(code) ? regionName(code, language) : name(code, language);
+        if (NAMES.containsKey(code)) {
+            return regionName(code, language);
+        }
+        return Divisions.chinese(code)
+                .map(division -> language.equals(Language.CHINESE) ? division.name() : division.english())
+                .or(() -> TownArea.of(code).map(town -> town.shortName(language)))
+                .orElseGet(() -> name(code, language));
     }
 
     /** "Lyon, Auvergne-Rhône-Alpes, France"; the name of a city that is its own region appears once. Both arguments can be "". */
@@ -247,7 +274,11 @@ public final class Regions {
         if (isCalled(code, city)) {
             return place;
         }
-        return within(city, place, language);
+        Optional<String> division = code.startsWith("CN") || language.equals(Language.CHINESE) ? Divisions.of(code, city) : Optional.empty();
+        if (division.flatMap(Divisions::chinese).isPresent()) {
+            return name(division.get(), language);
+        }
+        return within(division.map(town -> shortName(town, language)).orElse(city), place, language);
     }
 
     private static String within(String part, String whole, Language language) {
@@ -257,6 +288,7 @@ public final class Regions {
     /** Whether a city has the name of its region, like Hamburg; also true for "". */
     public static boolean isCalled(String code, String city) {
         return city.isEmpty()
+                || (ChineseAddress.hasChinese(city) && code.startsWith("CN-") && named(city).contains(code))
                 || Language.CONSOLE.stream()
                         .map(language -> name(code, language))
                         .anyMatch(name -> name.startsWith(city + ",") || (city.length() > 1 && name.endsWith(city)));
@@ -277,7 +309,7 @@ public final class Regions {
         String[] names = Objects.requireNonNull(NAMES.get(code));
         return switch (language.code()) {
             case "en" -> names[1];
-            case "zh" -> names[2];
+            case "zh" -> ChineseDivision.of(code).map(ChineseDivision::name).orElse(names[2]);
             default -> RegionTranslations.name(code, language).orElse(names[1]);
         };
     }

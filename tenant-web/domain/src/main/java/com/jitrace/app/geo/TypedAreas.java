@@ -1,5 +1,9 @@
 package com.jitrace.app.geo;
 
+import com.jitrace.app.text.Language;
+import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.Collection;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,15 +15,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A list of countries and regions as a person types it: by names in any language or by codes, with commas between them.
+ * A list of areas as a person types it, with commas between them: countries and regions by names in any language or by codes, China's prefectures
+ * and counties, and elsewhere a town with a radius, like "Lyon + 50 km".
  *
- * @param codes ISO 3166-1 and 3166-2, or "*" for everywhere
+ * @param codes ISO 3166-1 and 3166-2, {@link Divisions}, or "*" for everywhere
  * @param unread the words that name no area, or several; reading stops after the first 20
  */
 public record TypedAreas(Set<String> codes, List<String> unread) {
     private static final Pattern CODE = Pattern.compile("\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?");
+    private static final Pattern WHOLE_AREA = Pattern.compile("(全[省市县区境]\\p{P}?|地区|区域)?");
+    private static final int NAME_PARTS_MAX = 5;
     private static final int STATES_FROM_CODES = 3;
     private static final int UNREAD_MAX = 20;
+    private static final Pattern RADIUS = Pattern.compile("(?i)([^+]{1,120})\\+\\s*([1-9][0-9]{0,2})\\s*(?:km|公里|千米)?");
 
     public static TypedAreas read(String typed) {
         TypedAreas areas = new TypedAreas(new TreeSet<>(), new ArrayList<>());
@@ -28,7 +36,7 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 break;
             }
             // "Hamburg, Germany" is one region, and must not become the whole country
-            if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1)) {
+            if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1 || inOnePiece(part.strip()).isPresent())) {
                 areas.add(part.strip());
             } else if (looksLikeStates(part)) {
                 areas.unread.add(part.strip());
@@ -47,6 +55,63 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 Set.copyOf(areas.codes), areas.unread.stream().limit(UNREAD_MAX).toList());
     }
 
+    /** The text that {@link #read} reads back as these areas. */
+    public static String write(Collection<String> areas, Language language) {
+        return areas.stream()
+                .map(area -> Stream.of(Regions.name(area, language), withRegion(area, language))
+                        .filter(name -> read(name).equals(new TypedAreas(Set.of(area), List.of())))
+                        .findFirst()
+                        .orElse(area))
+                .collect(Collectors.joining(language.equals(Language.CHINESE) ? "、" : "; "));
+    }
+
+    private static String withRegion(String area, Language language) {
+        return TownArea.of(area)
+                .map(town -> Regions.name(town.townCode(), language) + " + " + town.kilometres() + " km")
+                .orElse(area);
+    }
+
+    /** "Shantou, Guangdong, China" and "Paris, France + 50 km" are one area each, and must not become the whole country. */
+    private static Optional<String> inOnePiece(String text) {
+        Matcher radius = RADIUS.matcher(text);
+        if (radius.matches()) {
+            String town = radius.group(1).strip();
+            return new TypedPlace("", town)
+                    .certain()
+                    .or(() -> Cities.dominantRegion(town))
+                    .flatMap(region -> Divisions.of(region, town.split(",", 2)[0]))
+                    .map(code -> code + "+" + radius.group(2))
+                    .filter(Divisions::known);
+        }
+        List<String> parts = List.of(text.split("\\s*,\\s*", NAME_PARTS_MAX));
+        for (int at = 1; at < parts.size(); at++) {
+            String town = String.join(",", parts.subList(0, at));
+            Optional<ChineseDivision> division = Regions.read(String.join(", ", parts.subList(at, parts.size())))
+                    .flatMap(ChineseDivision::of)
+                    .filter(province -> !ChineseAddress.hasChinese(text) && Regions.named(parts.getFirst()).isEmpty())
+                    .flatMap(province -> Divisions.inEnglish(town, province))
+                    .filter(found -> Spelling.fold(found.englishInProvince()).equals(Spelling.fold(town)));
+            if (division.isPresent()) {
+                return division.map(ChineseDivision::code);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns false if the name is no place in China. In 广东省汕头市、市中区, a name with several meanings is not guessed from its neighbours. */
+    private boolean addChinese(String name) {
+        ChineseAddress address = ChineseAddress.read(name);
+        if (address.meanings().isEmpty() || Countries.named(name).isPresent()) {
+            return false;
+        }
+        // a territory must not lose a part that was meant
+        Optional<String> area = new TypedPlace("", name)
+                .area()
+                .filter(any -> address.meanings().size() == 1 && WHOLE_AREA.matcher(address.rest()).matches());
+        area.ifPresentOrElse(codes::add, () -> unread.add(name));
+        return true;
+    }
+
     private boolean hasEnoughUnread() {
         return unread.size() >= UNREAD_MAX;
     }
@@ -58,6 +123,15 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
     }
 
     private void add(String name) {
+        Optional<String> division = Optional.of(name)
+                .filter(code -> Divisions.known(code) && !(code.contains(".") && Divisions.isCity(code)))
+                .or(() -> inOnePiece(name));
+        if (division.isPresent()) {
+            codes.add(division.get());
+            return;
+        } else if (!name.contains("·") && addChinese(name)) {
+            return;
+        }
         List<String> words = List.of(name.toUpperCase(Locale.ROOT).split("\\s+", -1));
         if (words.stream().allMatch(CODE.asMatchPredicate())) {
             for (String word : words) {
@@ -74,7 +148,18 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 && !Areas.contains(country.get(), region.get());
         country.map(code -> Countries.asRegion(code).isEmpty() ? code : Countries.asRegion(code))
                 .or(() -> region)
+                .or(() -> chineseCity(name))
                 .filter(code -> !both)
                 .ifPresentOrElse(codes::add, () -> unread.add(name));
+    }
+
+    /** "Shantou"; a township is no territory, because it would stand for its whole prefecture. */
+    private static Optional<String> chineseCity(String name) {
+        return new TypedPlace("", name)
+                .certain()
+                .or(() -> Cities.dominantRegion(name))
+                .flatMap(ChineseDivision::of)
+                .flatMap(province -> Divisions.inEnglish(name, province))
+                .map(ChineseDivision::code);
     }
 }

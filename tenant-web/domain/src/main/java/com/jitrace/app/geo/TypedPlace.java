@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A place as a form or a file has it. Each text may be blank, and a city or country may stand where the region belongs. */
+/**
+ * A place as a form, a file or a request has it. Each text may be blank, and a city, a country or a whole Chinese address may stand where the region
+ * belongs.
+ */
 public record TypedPlace(String region, String city, String country) {
     private static final String EVERYWHERE = "*";
 
@@ -24,7 +27,76 @@ public record TypedPlace(String region, String city, String country) {
 
     /** The region (ISO 3166-2), or the country (ISO 3166-1) if no more is said. Empty when the texts name none or several, or contradict each other. */
     public Optional<String> certain() {
+        ChineseAddress address = address();
+        if (!address.meanings().isEmpty()) {
+            return address.certain()
+                    .map(division -> division.province().code())
+                    .filter(code -> !address.rest().endsWith(city.strip()) || region.isBlank() || !contradictsCity(code));
+        }
         return country.isBlank() ? withoutCountry() : Countries.read(country).flatMap(this::inCountry);
+    }
+
+    /** The finest area that the texts name for certain: a division if there is one, else the same as {@link #certain}. */
+    public Optional<String> area() {
+        return certain().map(code -> Divisions.of(code, cityIn(code)).orElse(code));
+    }
+
+    /**
+     * The city as it is recorded. A Chinese address gives its official names below the province, without the street; a city in the place of the
+     * region moves here; any other text stays as it was typed.
+     */
+    public String recordedCity() {
+        return certain().map(this::cityIn).orElse(city);
+    }
+
+    private String cityIn(String code) {
+        Optional<ChineseDivision> division = address().certain().filter(one -> !one.isProvince());
+        if (division.isPresent()) {
+            // what a released version recorded rightly keeps its spelling, because sites are recognised by it
+            boolean complete = Divisions.of(code, city).filter(division.get().code()::equals).isPresent()
+                    && ChineseAddress.read(city, ChineseDivision.of(code)).rest().isEmpty();
+            return complete ? city : division.get().chineseInProvince();
+        }
+        String town = region.split(",", 2)[0].strip();
+        boolean townAsRegion = city.isBlank()
+                && code().isEmpty()
+                && namedRegions().isEmpty()
+                && Divisions.of(code, town).isPresent();
+        return townAsRegion ? town : city;
+    }
+
+    /** The texts as an address in mainland China, unless they name another country. */
+    private ChineseAddress address() {
+        boolean inChina = Countries.read(country).filter("CN"::equals).isPresent();
+        if (!(inChina || country.isBlank()) || isDirection()) {
+            return ChineseAddress.NONE;
+        }
+        if (code().isPresent() || !(region.isBlank() || ChineseAddress.hasChinese(region))) {
+            Optional<ChineseDivision> province = code().or(() -> Regions.read(region)).flatMap(ChineseDivision::of);
+            // a code is taken as it is
+            return Optional.of(ChineseAddress.read(city, province))
+                    .filter(address -> province.isPresent() && address.certain().isPresent())
+                    .orElse(ChineseAddress.NONE);
+        }
+        ChineseAddress address = ChineseAddress.read(region + " " + city);
+        boolean alsoElsewhere = !inChina
+                && !address.official()
+                && (Countries.named(region + city).isPresent()
+                        || Stream.concat(Regions.named(region + city).stream(), Cities.regionsOf(region + city).stream())
+                                .anyMatch(code -> address.meanings().stream().noneMatch(one -> Areas.contains(code, one.code()))));
+        return alsoElsewhere
+                ? new ChineseAddress(address.meanings(), address.rest(), true, false)
+                : address;
+    }
+
+    /** The areas that may be meant, best first: divisions where the texts name some, else as {@link #candidates}. */
+    public List<String> choices() {
+        String town = (city.isBlank() ? region : city).split(",", 2)[0];
+        List<String> divisions = address().meanings().stream().map(ChineseDivision::code).toList();
+        Stream<String> others = candidates().stream()
+                .filter(code -> !Areas.overlap(divisions, code))
+                .map(code -> Divisions.of(code, town).orElse(code));
+        return Stream.concat(divisions.stream(), others).distinct().toList();
     }
 
     private Optional<String> withoutCountry() {
@@ -152,6 +224,7 @@ public record TypedPlace(String region, String city, String country) {
                 .or(() -> Countries.named(region).filter(any -> namedRegions().isEmpty()))
                 .orElse(EVERYWHERE);
         List<String> named = Stream.of(
+                        address().meanings().stream().map(one -> one.province().code()).toList(),
                         regions(region.isBlank() ? Cities.named(city) : Cities.called(city)),
                         namedRegions(),
                         regions(Cities.called(region)))
@@ -159,7 +232,8 @@ public record TypedPlace(String region, String city, String country) {
                 .toList();
         boolean misspelt = !region.isBlank()
                 && namedRegions().isEmpty()
-                && Cities.called(region).isEmpty();
+                && Cities.called(region).isEmpty()
+                && address().meanings().isEmpty();
         return Stream.concat(misspelt ? Regions.nearest(region).stream() : Stream.empty(), named.stream())
                 .filter(code -> Areas.contains(area, code))
                 .distinct()

@@ -77,7 +77,7 @@ class PlacesTest {
                 assertThat(choice.name()).isNotBlank();
             });
         }
-        assertThat(Regions.name("CN-SH", Language.CHINESE)).isEqualTo("中国上海");
+        assertThat(Regions.name("CN-SH", Language.CHINESE)).isEqualTo("上海市");
         assertThat(Regions.name("JP-13", Language.ENGLISH)).startsWith("Tokyo");
     }
 
@@ -117,7 +117,7 @@ class PlacesTest {
     @Test
     void theTablesAreTheOnesThatTheManifestNames() throws Exception {
         String manifest = new String(bytes("places.sha256"), StandardCharsets.US_ASCII);
-        assertThat(manifest.lines()).hasSize(5);
+        assertThat(manifest.lines()).hasSize(7);
         for (String line : manifest.lines().toList()) {
             String[] parts = line.split(" {2}");
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes(parts[1]));

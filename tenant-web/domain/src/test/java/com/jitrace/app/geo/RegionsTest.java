@@ -11,7 +11,7 @@ class RegionsTest {
         assertThat(Regions.withCity("Lyon", "FR-ARA", Language.ENGLISH))
                 .isEqualTo("Lyon, Auvergne-Rhône-Alpes, France");
         assertThat(Regions.withCity("Lyon", "FR-ARA", Language.CHINESE))
-                .isEqualTo(Regions.name("FR-ARA", Language.CHINESE) + "Lyon");
+                .isEqualTo(Regions.name("FR-ARA", Language.CHINESE) + "里昂");
     }
 
     @Test

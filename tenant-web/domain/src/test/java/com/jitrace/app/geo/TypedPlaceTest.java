@@ -48,7 +48,7 @@ class TypedPlaceTest {
         "Süd,München,",
         "West,,",
         "Bayern,Köln,",
-        "朝阳,北京,",
+        "朝阳,北京,CN-BJ",
         "北京,朝阳,CN-BJ",
         "FR-ZZZ · France,,FR",
         "BY,,",

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -53,6 +54,11 @@ public class CountingChecks implements BackgroundWorker {
             devices.visit(day, item.name(), visit, known(region))
                     .ifPresent(addition -> offer(item, day, addition, visit));
         }
+    }
+
+    /** Counts a visit, if it is a check by a person. */
+    public void count(CheckedItem item, Visit visit, CheckLocation location) {
+        count(item, visit, location.region());
     }
 
     /** Counts a typed hidden code that suggests a copy, once a day for each device. */

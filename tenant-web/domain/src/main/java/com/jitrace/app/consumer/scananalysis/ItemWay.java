@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.mark.GoodsMark;
@@ -50,6 +52,24 @@ public record ItemWay(
         return withPartner && !territory.isEmpty() && !isAtLastRecord(region) && !covers(region);
     }
 
+    /** How the place of a check fits the way. */
+    public enum Fit {
+        /** Also when the record or the consumer names no place. */
+        INSIDE,
+        /** A position in a city next to the territory, which may be an error of the nearest town. */
+        NEIGHBOUR,
+        OUTSIDE
+    }
+
+    public Fit fit(CheckLocation location) {
+        if (location.isEmpty() || !location.areas().allMatch(this::isOutside)) {
+            return Fit.INSIDE;
+        }
+        return location.located() && territory.stream().anyMatch(area -> Divisions.isNextTo(area, location.area()))
+                ? Fit.NEIGHBOUR
+                : Fit.OUTSIDE;
+    }
+
     /** Whether the place is in a country in which the partner has no territory. */
     boolean isAbroad(String place) {
         return withPartner
@@ -61,7 +81,7 @@ public record ItemWay(
 
     /** A country is too wide for that: goods that have left it for a partner may have come back. */
     public boolean isAtLastRecord(String place) {
-        return Regions.known(place) && Regions.known(lastRegion) && Areas.overlap(lastRegion, place);
+        return Regions.known(Areas.region(place)) && Regions.known(lastRegion) && Areas.overlap(lastRegion, place);
     }
 
     /** Whether a receiver or the brand has said that the item is gone. */
