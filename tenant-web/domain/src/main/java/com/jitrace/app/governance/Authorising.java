@@ -1,6 +1,8 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -33,7 +35,7 @@ public class Authorising {
      *
      * @param acts ship, receive, sell, …
      * @param products product ids, or only "*"
-     * @param regions ISO 3166-2 regions or ISO 3166-1 countries, or only "*"
+     * @param regions countries, regions and divisions, or only "*"
      * @param from first moment, milliseconds since 1970, UTC
      * @param until last moment, milliseconds since 1970, UTC
      */
@@ -45,6 +47,7 @@ public class Authorising {
     private final ReadModel model;
     private final Partnerships partnerships;
     private final ChainRules rules;
+    private final TerritoryService territories;
 
     @Inject
     Authorising(
@@ -53,7 +56,9 @@ public class Authorising {
             Outbox outbox,
             ReadModel model,
             Partnerships partnerships,
-            ChainRules rules) {
+            ChainRules rules,
+            TerritoryService territories) {
+        this.territories = territories;
         this.rules = rules;
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
@@ -66,17 +71,17 @@ public class Authorising {
     public long authorise(String partnerParty, Scope scope) {
         SignedIn admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
+        List<String> regions = TypedTerritory.regionsOf(scope.regions());
         Authorise statement = new Authorise(
                 unitOfWork.newId(),
                 partnerParty,
                 scope.products().stream().sorted().toList(),
-                scope.acts().contains(Act.AUTHORISE)
-                        ? Areas.withParts(scope.regions())
-                        : scope.regions().stream().sorted().toList(),
+                scope.acts().contains(Act.AUTHORISE) ? Areas.withParts(regions) : regions,
                 scope.acts().stream().sorted(Comparator.comparing(Act::written)).toList(),
                 scope.from(),
                 scope.until(),
                 Optional.empty());
+        territories.narrow(brand, statement, scope.regions());
         partnerships.offerAgain(brand, partnerParty);
         String party = organisations.brandParty(brand);
         return unitOfWork.inDatabaseOf(

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.lot.MaterialUnits;
 import com.jitrace.app.goods.mark.GoodsMarks;
 import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.goods.transport.TransportRows;
+import com.jitrace.app.governance.territory.TerritoryRow;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -62,6 +63,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     Alerts.EXPORTED_TABLES,
                     SupplyRows.EXPORTED_TABLES,
                     SupplyConsent.EXPORTED_TABLES,
+                    TerritoryRow.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
                     AdoptedSerials.EXPORTED_TABLES,
                     HandlingOpenEvents.EXPORTED_TABLES,

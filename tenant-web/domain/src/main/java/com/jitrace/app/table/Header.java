@@ -104,6 +104,12 @@ public enum Header implements Predicate<String> {
     SHIP_TO("recipient|shipto(gln)?", "收货单位", "warenempfanger", "livrea", "enviara"),
     PARTNER("partner", "合作伙伴", "geschaftspartner", "partenaire", "socio"),
     DISTRIBUTOR("distributor", "(所属)?经销商", "handler", "distributeur", "distribuidor"),
+    DEALER_NAME(
+            "(dealer|distributor|partner)name|dealer",
+            "(经销商|代理商|分销商|客户|单位|企业|合作伙伴)(名称|全称)|经销商|代理商",
+            "handlername",
+            "nomdudistributeur",
+            "nombredeldistribuidor"),
     COMPANY("company(name)?", "公司名称", "firma|firmenname", "societe|entreprise", "empresa"),
     ORDER(
             "order(no|number)?|po(number)?|purchaseorder",
@@ -146,7 +152,13 @@ public enum Header implements Predicate<String> {
     LOGIN("login|signinname|user(name)?", "登录名", "benutzer(name)?|anmeldename", "identifiant", "usuario"),
     ROLE("role", "角色", "rolle", "fonction", "rol"),
     PLACES("places|regions?|territory", "(授权)?区域|地区", "(vertriebs)?gebiete?", "territoire", "territorio"),
-    DAYS("days", "天数", "tage", "jours", "dias"),
+    SALES_AREA(
+            "sales(area|territory|region)s?|territories",
+            "(销售|经销|代理|负责|市场|所辖)(区域|范围|地区|城市)|授权(范围|地区|城市)",
+            "verkaufsgebiete?",
+            "zonedevente",
+            "zonadeventas?"),
+    DAYS("days", "(授权|有效)?天数", "tage", "jours", "dias"),
     ADMITS("admits|mayadmit", "可发展下级", "darfaufnehmen", "peutadmettre", "puedeadmitir"),
     STEP("(business)?step", "步骤", "schritt", "etape", "paso"),
     CERTIFICATE("certificate", "证书", "zertifikat", "certificat", "certificado");

@@ -3,17 +3,15 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.consumer.verification.Territories;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -147,12 +145,8 @@ public record CaseFacts(Session session, Alert alert, long now) {
         if (finding.kind() != AlertKind.DIVERSION && finding.kind() != AlertKind.SALES_ABROAD) {
             return "";
         }
-        List<CertifiedAuthorisation> own = session.createQuery(
-                        "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
-                .setParameter("party", finding.partner())
-                .list();
-        Set<String> regions = new Territories("", finding.goods().productId(), Optional.empty(), own, now)
-                .ofPartner(finding.partner());
+        Set<String> regions = TerritoryQueries.of(session, finding.partner())
+                .present(finding.goods().productId(), now);
         return regions.contains("*")
                 ? text.say("partners.everywhere")
                 : regions.stream()

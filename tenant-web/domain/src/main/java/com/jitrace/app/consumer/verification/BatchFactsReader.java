@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -28,10 +29,13 @@ import org.hibernate.Session;
 class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
             facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0), "product", "rm_product", "rm_batch");
-    private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(
-            Stream.of(List.of("delivery_report", "site"), GoodsMarks.TABLES, SupplyLinks.TABLES, Alerts.TABLES)
-                    .flatMap(List::stream)
-                    .toArray(String[]::new));
+    private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
+                    List.of("delivery_report", "site", "brand_colour", Arrivals.CONFIRMATIONS),
+                    GoodsMarks.TABLES,
+                    SupplyLinks.TABLES,
+                    Alerts.TABLES)
+            .flatMap(List::stream)
+            .toArray(String[]::new));
     private static final QueryCache.Query<LotFacts> LOT =
             new QueryCache.Query<>("production_lot", "rm_lot", "opening" + QueryCache.OLD_ROWS);
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =

@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
+import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.delivery.MissingGoods;
 import com.jitrace.app.goods.mark.GoodsMark;
@@ -18,14 +20,23 @@ import org.hibernate.Session;
  * @param homeCountries those of the brand's own sites, with blanks between them
  */
 record BatchFlags(
-        boolean anyMissing, boolean anyMarked, boolean anyDoubted, boolean anySupplied, String homeCountries) {
+        boolean anyMissing,
+        boolean anyMarked,
+        boolean anyDoubted,
+        boolean anySupplied,
+        boolean anyConfirmed,
+        boolean territoryHidden,
+        String homeCountries) {
     static BatchFlags read(Session session, String ref, String productId) {
         return Sql.of(
-                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied, (?) AS home_countries",
+                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
+                                + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
                         MissingGoods.anyOf(ref),
                         GoodsMarks.anyOf(ref, productId),
                         Alerts.doubtedItems(ref),
                         SupplyLinks.anyOf(ref),
+                        DeliveryConfirmationQueries.anyOf(ref),
+                        PresentingBrand.HIDES_TERRITORIES,
                         SiteRows.ownCountries())
                 .list(session, BatchFlags.class)
                 .getFirst();

@@ -29,7 +29,7 @@ import org.hibernate.Session;
 class ItemFactsReader {
     private final BatchFactsReader batches;
     private final ReadModel model;
-    private final KnownRights rights;
+    private final HolderQueries holders;
     private final ItemHistoryReader history;
     private final FreshnessReader freshness;
 
@@ -37,12 +37,12 @@ class ItemFactsReader {
     ItemFactsReader(
             BatchFactsReader batches,
             ReadModel model,
-            KnownRights rights,
+            HolderQueries holders,
             ItemHistoryReader history,
             FreshnessReader freshness) {
         this.batches = batches;
         this.model = model;
-        this.rights = rights;
+        this.holders = holders;
         this.history = history;
         this.freshness = freshness;
     }
@@ -70,7 +70,7 @@ class ItemFactsReader {
         ItemHistoryReader.Journey opened = history.journey(session, recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        KnownRights.Rights inForce = rights.at(session, item.brand(), cursor);
+        KnownRights.Rights inForce = holders.rightsAt(session, item.brand(), cursor);
         Territories territories =
                 new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
         BatchFlags flags = batches.flags(session, item);
@@ -90,7 +90,12 @@ class ItemFactsReader {
                         .orElse(List.of()),
                 history.sale(journey, state.status()),
                 history.recall(session, item, product, lot.label(), current),
-                territories.wayOf(state, journey, flags.isMissing(session, item, state), mark),
+                territories.wayOf(
+                        state,
+                        journey,
+                        flags.isMissing(session, item, state),
+                        mark,
+                        holders.of(session, territories, item.ref(), state, flags)),
                 territories.markets(flags.homes()),
                 history.checks(session, item, now),
                 flags.isDoubted(session, item),

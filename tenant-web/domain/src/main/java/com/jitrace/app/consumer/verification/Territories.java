@@ -1,69 +1,136 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Finds where an item of one product may be offered.
+ * Finds where an item of one product may be offered. Goods fit their holder's territory of the day they were shipped, and that of today.
  *
- * @param productId or "" for any
- * @param authorisations all that the brand's read model has
- * @param time of the last certified block, at which they are judged
+ * @param time of the last certified block, at which authorisations are judged
  */
 public record Territories(
         String brandParty,
         String productId,
         Optional<ProductData> sheet,
-        List<CertifiedAuthorisation> authorisations,
+        AuthorisationIndex authorisations,
         long time) {
-    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark) {
-        String holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
-        boolean withPartner = !holder.isEmpty() && !holder.equals(brandParty);
-        String lastRegion = journey.stream()
-                .map(step -> step.event().region())
-                .filter(region -> !region.isEmpty())
-                .reduce("", (earlier, later) -> later);
-        Set<String> territory = withPartner ? ofPartner(holder) : markets(List.of());
-        boolean ended =
-                withPartner && inForce().noneMatch(auth -> auth.toParty().equals(holder));
-        return new ItemWay(holder, withPartner, lastRegion, territory, missing, ended, mark);
+    /** Without a receipt or a confirmed delivery, goods count as delivered so long after they were shipped. */
+    static final Duration DELIVERED_AFTER = Duration.ofDays(7);
+
+    /**
+     * What the brand's own tables say about the partner that has an item.
+     *
+     * @param deliveryConfirmedAt when the brand last confirmed that such goods have reached it, or 0
+     * @param hidden whether the brand hides the names of territories from consumers
+     */
+    public record Holder(PartnerTerritory territory, long deliveryConfirmedAt, boolean hidden) {}
+
+    public Territories(
+            String brandParty,
+            String productId,
+            Optional<ProductData> sheet,
+            List<CertifiedAuthorisation> authorisations,
+            long time) {
+        this(brandParty, productId, sheet, new AuthorisationIndex(authorisations), time);
     }
 
-    /** Where the partner may sell; for a wholesaler or carrier that may not sell, where it may handle goods. An ended partner keeps what it had. */
-    public Set<String> ofPartner(String party) {
-        Predicate<CertifiedAuthorisation> fits =
-                auth -> auth.toParty().equals(party) && (productId.isEmpty() || auth.covers(productId));
-        List<CertifiedAuthorisation> own = (inForce().anyMatch(fits) ? inForce() : authorisations.stream())
-                .filter(fits)
-                .toList();
-        Set<String> selling = regions(own.stream().filter(auth -> auth.acts().contains("sell")));
-        return selling.isEmpty() ? regions(own.stream()) : selling;
+    /** The party that has the item or is to receive it. */
+    static String holderOf(ItemState state) {
+        return state.addressee().isEmpty() ? state.custodian() : state.addressee();
+    }
+
+    boolean isPartner(String party) {
+        return !party.isEmpty() && !party.equals(brandParty);
+    }
+
+    /** By the authorisations alone. */
+    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark) {
+        PartnerTerritory territory = PartnerTerritory.of(authorisations.of(holderOf(state)), List.of());
+        return wayOf(state, journey, missing, mark, new Holder(territory, 0, false));
+    }
+
+    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark, Holder known) {
+        String holder = holderOf(state);
+        Optional<Verdict.Step> last = journey.stream()
+                .filter(step -> !step.event().region().isEmpty())
+                .reduce((earlier, later) -> later);
+        String region = last.map(step -> step.event().region()).orElse("");
+        String place = last.flatMap(step -> Divisions.of(region, step.city())).orElse(region);
+        if (!isPartner(holder)) {
+            return new ItemWay(
+                    holder,
+                    false,
+                    new ItemWay.LastRecord(region, place, true),
+                    new ItemWay.Destination(markets(List.of()), cityOf(place), known.hidden()),
+                    missing,
+                    false,
+                    mark);
+        }
+        Optional<ItemEvent> shipment = journey.stream()
+                .map(Verdict.Step::event)
+                .filter(event -> event.act().equals("ship") && event.toParty().equals(holder) && !event.isToItself())
+                .reduce((earlier, later) -> later);
+        Set<String> whenShipped = shipment.map(event -> known.territory().at(productId, event.happenedAt()))
+                .orElse(Set.of());
+        Set<String> areas = new HashSet<>(known.territory().present(productId, time));
+        areas.addAll(whenShipped);
+        boolean byHolder =
+                last.filter(step -> step.event().author().equals(holder)).isPresent();
+        // the chain checks only the region, so a partner could otherwise widen its territory by a receipt
+        boolean fits = byHolder
+                ? known.territory().hasEverContained(cityOf(place))
+                        || known.territory().hasEverContained(region)
+                : last.isEmpty() || shipment.isEmpty() || !hasLeft(last.get().event(), shipment.get(), state, known);
+        String origin = origin(byHolder ? place : "", whenShipped.isEmpty() ? areas : whenShipped);
+        return new ItemWay(
+                holder,
+                true,
+                new ItemWay.LastRecord(region, place, fits),
+                new ItemWay.Destination(areas, origin, known.hidden()),
+                missing,
+                authorisations.of(holder).stream().noneMatch(one -> one.lasts(time) && one.from() <= time),
+                mark);
+    }
+
+    /** Whether the goods were delivered after somebody else than their holder recorded a place. */
+    private boolean hasLeft(ItemEvent recorded, ItemEvent shipment, ItemState state, Holder known) {
+        boolean arrived = state.addressee().isEmpty() || known.deliveryConfirmedAt() >= shipment.blockTime();
+        long sent = Math.max(shipment.happenedAt(), recorded.happenedAt());
+        return arrived || time - sent >= DELIVERED_AFTER.toMillis();
+    }
+
+    /** @param recorded the holder's own last place, or "" */
+    private static String origin(String recorded, Set<String> territory) {
+        return territory.stream()
+                .filter(area -> !area.equals("*") && (recorded.isEmpty() || Areas.contains(recorded, area)))
+                .sorted()
+                .findFirst()
+                .map(Territories::cityOf)
+                .orElse(cityOf(recorded));
+    }
+
+    private static String cityOf(String place) {
+        return Divisions.city(Areas.fromChain(place));
     }
 
     /** The regions of all sellers and vendors. They are the territory of an item at the brand, because the record does not say to whom it will go. */
     Set<String> markets(List<String> more) {
-        Set<String> all =
-                new HashSet<>(regions(inForce().filter(auth -> auth.allows("sell", time) && auth.covers(productId))));
+        Set<String> all = new HashSet<>(authorisations.sellingRegions(productId, time));
         sheet.ifPresent(data -> data.vendors().forEach(vendor -> all.add(vendor.region())));
         all.addAll(more);
         return all;
-    }
-
-    private Stream<CertifiedAuthorisation> inForce() {
-        return authorisations.stream().filter(auth -> !auth.revoked() && auth.from() <= time && time <= auth.until());
-    }
-
-    private static Set<String> regions(Stream<CertifiedAuthorisation> some) {
-        return some.flatMap(auth -> auth.regions().stream()).collect(Collectors.toSet());
     }
 }

@@ -31,6 +31,9 @@ public class PresentingBrand {
      */
     public record Shown(String language, BrandText text) {}
 
+    /** The condition that the brand hides the names of its partners' territories from consumers. */
+    public static final Sql HIDES_TERRITORIES = Sql.of("EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)");
+
     private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>("brand_colour");
     private static final QueryCache.Query<Map<String, BrandText>> WORDS = new QueryCache.Query<>("brand_words");
 
@@ -125,6 +128,24 @@ public class PresentingBrand {
                             look.colour().hex(),
                             look.accent().hex(),
                             look.blocks().stream().map(PageBlock::name).collect(Collectors.joining(",")))
+                    .execute(session);
+            return true;
+        });
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public boolean hidesTerritories() {
+        return databases.read(user.required().organisation(), Sql.of("SELECT ?", HIDES_TERRITORIES)::number) > 0;
+    }
+
+    /** Sets whether consumers' pages leave out the names of partners' territories. */
+    @Allowed(Role.BRAND_ADMIN)
+    public void hideTerritories(boolean hidden) {
+        databases.of(user.required().organisation(), session -> {
+            Sql.of(
+                            "INSERT INTO brand_colour (id, colour, territory_hidden) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE territory_hidden = VALUES(territory_hidden)",
+                            BrandColour.PLAIN.hex(),
+                            hidden)
                     .execute(session);
             return true;
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
@@ -31,9 +32,17 @@ class AdmissionEntries {
     private final Commitments commitments;
     private final Outbox outbox;
     private final Events events;
+    private final TerritoryService territories;
 
     @Inject
-    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox, Events events) {
+    AdmissionEntries(
+            UnitOfWork unitOfWork,
+            Keyring keyring,
+            Commitments commitments,
+            Outbox outbox,
+            Events events,
+            TerritoryService territories) {
+        this.territories = territories;
         this.events = events;
         this.unitOfWork = unitOfWork;
         this.keyring = keyring;
@@ -52,6 +61,8 @@ class AdmissionEntries {
                 partner.id(),
                 session -> keyring.partyKey(
                         session, partner.id(), party, patron.party().tenant()));
+        Authorise authorisation = patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now());
+        territories.narrow(patron.party().tenant(), authorisation, patron.areas(form));
         return unitOfWork.inOwnDatabase(session -> {
             if (form.isWorkshop()) {
                 events.publish(session, new WorkshopAdmitted(party));
@@ -62,7 +73,6 @@ class AdmissionEntries {
                     key.keyId(),
                     Base64.getEncoder().encodeToString(key.publicKey()),
                     patron.right().map(CertifiedAuthorisation::id));
-            Authorise authorisation = patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now());
             if (new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent()) {
                 outbox.add(session, who.organisation(), patron.party().id(), "admit", who, List.of(admission));
                 return new Written(

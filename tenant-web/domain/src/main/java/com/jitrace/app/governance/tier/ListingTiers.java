@@ -1,6 +1,8 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partner;
@@ -35,6 +37,7 @@ public class ListingTiers {
      * @param parent the party above it, or ""
      * @param level 1 for the caller's own partners
      * @param regions of its authorisations that have not ended; none when the partnership is over
+     * @param territory its areas at present, down to cities and counties
      * @param items that it holds or expects; only a brand sees them, others get 0
      * @param joined whether it has an account
      */
@@ -45,6 +48,7 @@ public class ListingTiers {
             String parent,
             int level,
             List<String> regions,
+            List<String> territory,
             boolean admitsOthers,
             long sites,
             long items,
@@ -71,6 +75,7 @@ public class ListingTiers {
             String brand,
             Map<String, List<Partner>> byParent,
             Map<String, List<CertifiedAuthorisation>> lasting,
+            Function<String, List<String>> territories,
             Map<String, Long> sites,
             Map<String, Long> items,
             Set<String> joined,
@@ -99,6 +104,7 @@ public class ListingTiers {
                             .distinct()
                             .sorted()
                             .toList(),
+                    territories.apply(party),
                     own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
                     sites.getOrDefault(party, 0L),
                     items.getOrDefault(party, 0L),
@@ -164,6 +170,10 @@ public class ListingTiers {
                 unitOfWork.now())::number);
     }
 
+    private Function<String, List<String>> territories(Map<String, PartnerTerritory> byParty) {
+        return party -> byParty.getOrDefault(party, PartnerTerritory.NONE).lasting(unitOfWork.now());
+    }
+
     private Directory directory(OrganisationId brand, boolean own) {
         String name = organisations.find(brand).map(Organisation::name).orElse("");
         List<Partner> all = partners.all(brand);
@@ -180,6 +190,7 @@ public class ListingTiers {
                         model.authorisations(session).stream()
                                 .filter(auth -> auth.lasts(unitOfWork.now()))
                                 .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty)),
+                        territories(TerritoryQueries.byParty(session, model.authorisations(session))),
                         new SiteRows(session).countsByPartner(),
                         own ? items.sums(session) : Map.of(),
                         joined,

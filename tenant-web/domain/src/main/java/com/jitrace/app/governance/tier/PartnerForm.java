@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param login the sign-in name of its first account
  * @param reference of an organisation that is here already, in place of name and login; or ""
  * @param kind a word for its {@link Preset}
- * @param places countries and regions by name or code, or "*"; "" gives a distributor's partner all of the distributor's
+ * @param places countries, regions, cities and counties by name or code, or "*"; "" gives a distributor's partner all of the distributor's
  * @param days for which it is authorised; a distributor's partner at most as long as the distributor
  * @param admitsOthers whether it may admit partners of its own
  */

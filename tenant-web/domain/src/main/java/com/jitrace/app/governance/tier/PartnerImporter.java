@@ -47,10 +47,11 @@ public class PartnerImporter implements Importer {
 
     static final int ROWS_MAX = 100;
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER).required(),
+            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME)
+                    .required(),
             FileField.of("login", Header.LOGIN),
             FileField.of("kind", Header.TYPE, Header.ROLE),
-            FileField.of("places", Header.PLACES),
+            FileField.of("places", Header.SALES_AREA, Header.PLACES),
             FileField.of("days", Header.DAYS),
             FileField.of("admits", Header.ADMITS));
 

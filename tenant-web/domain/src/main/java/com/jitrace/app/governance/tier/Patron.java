@@ -2,6 +2,7 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
  *
  * @param brand the brand's name
  * @param right empty for the brand itself
+ * @param territory its own under that right; "*" for the brand
  */
-public record Patron(Party party, String brand, Optional<CertifiedAuthorisation> right) {
+public record Patron(Party party, String brand, Optional<CertifiedAuthorisation> right, Set<String> territory) {
     private static final String AUTHORISE = "authorise";
 
     /** Names it in a request. */
@@ -38,26 +40,23 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
     /** What is wrong with the authorisation that a form asks for. */
     List<FieldFault> faults(PartnerForm form) {
         List<FieldFault> faults = new ArrayList<>();
-        TypedAreas areas = TypedAreas.read(form.places());
+        TypedTerritory typed = TypedTerritory.read("places", form.places());
         if (Preset.named(form.kind()).isEmpty()) {
             faults.add(FieldFault.of("kind", "tiers.kind-bad", form.kind()));
         } else if (!acts(form).contains(Preset.named(form.kind()).get().essentialAct())
                 || (right.isPresent() && form.isWorkshop())) {
             faults.add(FieldFault.of("kind", "tiers.kind-beyond"));
         }
-        areas.unread().forEach(word -> faults.add(FieldFault.of("places", "tiers.place-bad", word)));
-        if (form.places().isBlank()
-                ? right.isEmpty()
-                : areas.codes().isEmpty() && areas.unread().isEmpty()) {
+        faults.addAll(typed.faults());
+        if (form.places().isBlank() ? right.isEmpty() : typed.isBlank()) {
             faults.add(FieldFault.of("places", "tiers.no-places"));
         }
-        if (right.filter(own -> !areas.codes().stream().allMatch(own::coversRegion))
+        if (!typed.liesIn(territory)) {
+            faults.add(FieldFault.of("places", "tiers.place-beyond", form.places()));
+        } else if (right.filter(
+                        own -> !typed.areas().stream().map(Areas::region).allMatch(own::coversRegion))
                 .isPresent()) {
-            boolean within = areas.codes().stream()
-                    .allMatch(
-                            area -> right.orElseThrow().regions().stream().anyMatch(own -> Areas.contains(own, area)));
-            faults.add(
-                    FieldFault.of("places", within ? "tiers.place-not-listed" : "tiers.place-beyond", form.places()));
+            faults.add(FieldFault.of("places", "tiers.place-not-listed", form.places()));
         }
         if (form.days() < 1 || form.days() > PartnerForm.DAYS_MAX) {
             faults.add(FieldFault.of("days", "tiers.days-bad", PartnerForm.DAYS_MAX));
@@ -70,18 +69,23 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
 
     /** For a form without faults. A partner passes on only what it has. */
     Authorise authorisation(String id, String to, PartnerForm form, long now) {
-        Set<String> areas = TypedAreas.read(form.places()).codes();
         return new Authorise(
                 id,
                 to,
                 right.map(CertifiedAuthorisation::products).orElse(List.of("*")),
-                regions(areas.isEmpty() ? right.orElseThrow().regions() : areas, form),
+                regions(TypedTerritory.regionsOf(areas(form)), form),
                 acts(form),
                 now,
                 Math.min(
                         now + Duration.ofDays(form.days()).toMillis(),
                         right.map(CertifiedAuthorisation::until).orElse(Long.MAX_VALUE)),
                 right.map(CertifiedAuthorisation::id));
+    }
+
+    /** The territory that a form without faults asks for. */
+    Set<String> areas(PartnerForm form) {
+        Set<String> typed = TypedAreas.read(form.places()).codes();
+        return typed.isEmpty() ? territory : typed;
     }
 
     private List<String> regions(Collection<String> areas, PartnerForm form) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.governance.territory.TerritoryPeriod;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -11,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,6 +21,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds in whose name the signed-in person may admit partners now. */
 @ApplicationScoped
@@ -48,14 +52,28 @@ public class Patrons {
             String brand =
                     organisations.find(party.tenant()).map(Organisation::name).orElse("");
             if (party.tenant().equals(party.organisation())) {
-                all.add(new Patron(party, brand, Optional.empty()));
+                all.add(new Patron(party, brand, Optional.empty(), Set.of("*")));
             } else {
                 unitOfWork.inOwnDatabase(model::authorisations).stream()
                         .filter(auth -> auth.toParty().equals(party.id()) && auth.allows("authorise", unitOfWork.now()))
-                        .forEach(auth -> all.add(new Patron(party, brand, Optional.of(auth))));
+                        .forEach(auth -> territory(party, auth)
+                                .ifPresent(areas -> all.add(new Patron(party, brand, Optional.of(auth), areas))));
             }
         }
         return all;
+    }
+
+    /** Empty for an authorisation that is left only for old stock. */
+    private Optional<Set<String>> territory(Party party, CertifiedAuthorisation right) {
+        List<CertifiedAuthorisation> own =
+                unitOfWork.inOwnDatabase(session -> model.authorisationsOf(session, party.id()));
+        return unitOfWork
+                .readDatabaseOf(party.tenant(), session -> TerritoryQueries.of(session, party.id(), own))
+                .periods()
+                .stream()
+                .filter(period -> period.authorisation().id().equals(right.id()) && period.isInForce(unitOfWork.now()))
+                .map(TerritoryPeriod::areas)
+                .findFirst();
     }
 
     boolean isBrandSuspended(Patron patron) {

@@ -81,7 +81,10 @@ class FactFinding {
     /** The same for ascending runs, by batch. */
     List<KnownPart> certified(Session session, OwnParties self, Map<String, List<Run>> runs) {
         SupplierAuthorisation authority = new SupplierAuthorisation(
-                rights.at(session, self.organisation(), model.cursor(session)).authorisations(), self);
+                rights.at(session, self.organisation(), model.cursor(session))
+                        .authorisations()
+                        .all(),
+                self);
         CertifiedParts parts = new CertifiedParts(session, model, authority, clock.millis());
         return runs.entrySet().stream()
                 .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())

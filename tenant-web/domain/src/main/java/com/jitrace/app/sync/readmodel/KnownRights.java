@@ -20,10 +20,9 @@ public class KnownRights {
      *
      * @param height of the last block that changed them
      */
-    public record Rights(long height, List<CertifiedLicence> licences, List<CertifiedAuthorisation> authorisations) {
+    public record Rights(long height, List<CertifiedLicence> licences, AuthorisationIndex authorisations) {
         public Rights {
             licences = List.copyOf(licences);
-            authorisations = List.copyOf(authorisations);
         }
     }
 
@@ -46,8 +45,10 @@ public class KnownRights {
         if (last != null && last.height() == cursor.rightsHeight()) {
             return last;
         }
-        Rights read =
-                new Rights(cursor.rightsHeight(), model.licences(session), model.authorisationsForOwnGoods(session));
+        Rights read = new Rights(
+                cursor.rightsHeight(),
+                model.licences(session),
+                new AuthorisationIndex(model.authorisationsForOwnGoods(session)));
         known.put(organisation, read);
         return read;
     }

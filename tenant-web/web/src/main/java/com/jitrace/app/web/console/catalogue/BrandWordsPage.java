@@ -42,6 +42,7 @@ public class BrandWordsPage {
     private String link = "";
     private String colour = "";
     private String accent = "";
+    private boolean territoryHidden;
 
     @Inject
     BrandWordsPage(PresentingBrand presenting, Shell shell) {
@@ -58,6 +59,7 @@ public class BrandWordsPage {
         BrandLook look = presenting.look();
         colour = look.colour().hex();
         accent = look.accent().hex();
+        territoryHidden = presenting.hidesTerritories();
         look.blocks().forEach(block -> order.add(block.name()));
     }
 
@@ -96,11 +98,20 @@ public class BrandWordsPage {
             return null;
         }
         presenting.keep(presenting.look().with(colour, accent, String.join(",", order)));
+        presenting.hideTerritories(territoryHidden);
         return shell.go("brand?tab=" + language().tag(), "brand-page.saved");
     }
 
     public List<String> getOrder() {
         return order;
+    }
+
+    public boolean isTerritoryHidden() {
+        return territoryHidden;
+    }
+
+    public void setTerritoryHidden(boolean territoryHidden) {
+        this.territoryHidden = territoryHidden;
     }
 
     public String getGreeting() {

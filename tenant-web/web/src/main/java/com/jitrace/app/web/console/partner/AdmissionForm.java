@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.InvitingPartners;
 import com.jitrace.app.governance.PartnerRequest;
 import com.jitrace.app.governance.tier.AdmittingPartners;
@@ -67,7 +68,10 @@ public class AdmissionForm {
     public String words(Patron patron) {
         return patron.brand()
                 + patron.right()
-                        .map(right -> " · " + String.join(", ", right.regions()))
+                        .map(right -> " · "
+                                + TypedAreas.write(
+                                        patron.territory().stream().sorted().toList(),
+                                        shell.text().language()))
                         .orElse("");
     }
 

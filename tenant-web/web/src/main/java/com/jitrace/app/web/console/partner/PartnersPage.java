@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.consumer.service.AppointingWorkshops;
-import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Act;
@@ -59,10 +59,9 @@ public class PartnersPage {
     }
 
     public @Nullable String authorise() {
-        TypedAreas where = TypedAreas.read(String.join(";", countries) + ";" + regions);
-        if (!where.unread().isEmpty()) {
-            return shell.refuseAt(
-                    "regions", shell.say("tiers.place-bad", where.unread().getFirst()));
+        TypedTerritory where = TypedTerritory.read("regions", String.join(";", countries) + ";" + regions);
+        if (!where.faults().isEmpty()) {
+            return shell.refuseAt("regions", where.faults().getFirst().in(shell.text()));
         }
         Set<String> allowed = new HashSet<>(acts);
         Preset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
@@ -91,7 +90,7 @@ public class PartnersPage {
                                 .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                                 .collect(Collectors.toSet()),
                         products.isEmpty() ? Set.of("*") : Set.copyOf(products),
-                        where.codes().isEmpty() ? Set.of("*") : where.codes(),
+                        where.areas().isEmpty() ? Set.of("*") : where.areas(),
                         begin.get(),
                         begin.get() + Duration.ofDays(days).toMillis()));
         if (preset.equals(Preset.WORKSHOP.name())) {

@@ -78,9 +78,9 @@ public class TiersPage {
     }
 
     public String regions(ListingTiers.TierRow row) {
-        return row.regions().contains("*")
+        return row.territory().contains("*")
                 ? shell.say("partners.everywhere")
-                : phrases.some(row.regions().stream().map(phrases::region).toList());
+                : phrases.some(row.territory().stream().map(phrases::region).toList());
     }
 
     /** Whether anybody can read a question to this partner. */

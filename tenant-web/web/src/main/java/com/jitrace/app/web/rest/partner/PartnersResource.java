@@ -1,8 +1,10 @@
 package com.jitrace.app.web.rest.partner;
 
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.governance.InvitingPartners;
 import com.jitrace.app.governance.ShowingPartners;
+import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -11,6 +13,7 @@ import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
+import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Submitted;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -81,7 +84,10 @@ public class PartnersResource {
             long from,
 
             @Max(value = AuthorisationScope.TIME_MAX, message = "at most {value}")
-            long until)
+            long until,
+
+            @Schema(description = "Narrows the regions to cities or counties in them, by name or code")
+            Optional<List<String>> territory)
             implements AuthorisationScope {}
 
     @Inject
@@ -176,10 +182,21 @@ public class PartnersResource {
         if (!known) {
             throw Requests.notFound();
         }
+        if (request.regions().stream().anyMatch(Divisions::known)) {
+            throw Requests.refuse(
+                    "SCOPE_FORM", "\"regions\" takes ISO 3166 codes. Name cities and counties in \"territory\".");
+        }
+        TypedTerritory territory = TypedTerritory.read(
+                "territory", String.join(";", request.territory().orElse(List.of())));
+        if (!territory.faults().isEmpty()) {
+            return ListAnswer.refused(territory.faults());
+        } else if (!territory.liesIn(request.regions())) {
+            throw Requests.refuse("SCOPE_FORM", "Each place of \"territory\" must lie in one of the \"regions\".");
+        }
         Authorising.Scope scope = new Authorising.Scope(
                 request.knownActs(),
                 Set.copyOf(request.products()),
-                Set.copyOf(request.regions()),
+                territory.isBlank() ? Set.copyOf(request.regions()) : territory.areas(),
                 request.from(),
                 request.until());
         try {

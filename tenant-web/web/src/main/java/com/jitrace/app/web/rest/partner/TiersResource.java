@@ -60,6 +60,9 @@ public class TiersResource {
             @Schema(description = "Of its authorisations that have not ended")
             List<String> regions,
 
+            @Schema(description = "Its present territory: codes of countries, regions and divisions, or only *")
+            List<String> territory,
+
             long sites,
 
             @Schema(description = "That it holds or expects; 0 in a distributor's list")
@@ -88,7 +91,9 @@ public class TiersResource {
                             "DISTRIBUTOR, SHOP, PRINTER, FORWARDER, WORKSHOP, CONTRACT_MANUFACTURER, SUPPLIER, ASSEMBLER or PARTS_DISTRIBUTOR")
             String preset,
 
-            @Schema(description = "Countries and regions by name or code, or only *; a distributor may leave them out")
+            @Schema(
+                    description =
+                            "Countries, regions, cities and counties by name or code, or only *; a distributor may leave them out")
             Optional<List<String>> places,
 
             @Schema(description = "365 if it is left out") Optional<Integer> days,
@@ -143,6 +148,7 @@ public class TiersResource {
                         row.brand(),
                         row.parent(),
                         row.regions(),
+                        row.territory(),
                         row.sites(),
                         row.items(),
                         row.joined(),

@@ -281,6 +281,8 @@ final class Probes {
                     "{\"acts\":[\"sell\"],\"products\":[\"*\"],\"regions\":[\"*\"],\"from\":1,\"until\":2}",
                     Kind.PARTY),
             post("/api/v1/partners/{party}/addressees", "{\"parties\":[]}", Kind.PARTY),
+            get("/api/v1/partners/{party}/territories", Kind.PARTY),
+            post("/api/v1/partners/{party}/territories", "{\"places\":[\"*\"]}", Kind.PARTY),
             get("/api/v1/reports/{id}", Kind.REPORT),
             post("/api/v1/reports/{id}/erasures", "{}", Kind.REPORT),
             post("/api/v1/reports/{id}/answers", "{\"status\":\"OPEN\"}", Kind.REPORT),

@@ -1,0 +1,42 @@
+package com.jitrace.app.goods.arrival;
+
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Finds the deliveries that a brand has confirmed, in the caller's session on its database. */
+@ApplicationScoped
+public class DeliveryConfirmationQueries {
+    private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(Arrivals.CONFIRMATIONS);
+
+    private final QueryCache cache;
+
+    @Inject
+    DeliveryConfirmationQueries(QueryCache cache) {
+        this.cache = cache;
+    }
+
+    /** The condition that it has confirmed any goods of this batch. */
+    public static Sql anyOf(String ref) {
+        return Sql.of("EXISTS (SELECT 1 FROM delivery_confirmation WHERE ref = ?)", ref);
+    }
+
+    /** When it last confirmed goods of a batch that are on this way, in milliseconds since 1970; 0 if never. */
+    public long confirmedAt(Session session, String ref, ItemState.Custody way) {
+        return cache.get(
+                session,
+                LAST,
+                List.of(ref, way),
+                () -> Sql.of(
+                                "SELECT MAX(confirmed_at) FROM delivery_confirmation WHERE addressee = ? AND ref = ? AND custodian = ? AND place = ?",
+                                way.addressee(),
+                                ref,
+                                way.custodian(),
+                                way.place())
+                        .number(session));
+    }
+}

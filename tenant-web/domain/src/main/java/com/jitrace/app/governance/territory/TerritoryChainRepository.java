@@ -1,0 +1,76 @@
+package com.jitrace.app.governance.territory;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.entry.Revoke;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The chain's side of territories in the open database of a brand: its authorisations, and the entries that it adds to the outbox. */
+@Dependent
+class TerritoryChainRepository {
+    /** @param submission the row of the outbox */
+    record Anchor(String commitment, long submission) {}
+
+    private final Session session;
+    private final Outbox outbox;
+    private final Commitments commitments;
+    private final ReadModel model;
+    private final ChainRules rules;
+
+    @Inject
+    TerritoryChainRepository(
+            Session session, Outbox outbox, Commitments commitments, ReadModel model, ChainRules rules) {
+        this.session = session;
+        this.outbox = outbox;
+        this.commitments = commitments;
+        this.model = model;
+        this.rules = rules;
+    }
+
+    List<CertifiedAuthorisation> authorisationsOf(String party) {
+        return model.authorisationsOf(session, party);
+    }
+
+    boolean isPassedOn(String authorisation, long now) {
+        return model.authorisations(session).stream()
+                .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
+    }
+
+    long authorise(Party brand, SignedIn by, Authorise authorisation) {
+        return outbox.add(session, brand.organisation(), brand.id(), "authorise", by, List.of(authorisation));
+    }
+
+    void revoke(Party brand, String authorisation) {
+        outbox.addAgain(session, brand.organisation(), brand.id(), new Revoke(authorisation));
+    }
+
+    /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
+    Optional<Anchor> anchor(Party brand, TerritoryRow row) {
+        if (!rules.haveNotes()) {
+            return Optional.empty();
+        }
+        String commitment = commitments.createCommitment(
+                session,
+                CanonicalJson.EMPTY
+                        .with("areas", row.areas().stream().sorted().toList())
+                        .with("auth", row.authorisation())
+                        .with("from", row.from())
+                        .with("replaces", row.replaces().stream().sorted().toList())
+                        .with("t", "territory")
+                        .with("to", row.party()));
+        return Optional.of(new Anchor(
+                commitment, outbox.addAgain(session, brand.organisation(), brand.id(), new Note(commitment))));
+    }
+}

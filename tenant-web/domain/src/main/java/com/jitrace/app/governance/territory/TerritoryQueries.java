@@ -1,0 +1,63 @@
+package com.jitrace.app.governance.territory;
+
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Finds partners' territories, in the caller's session on their brand's database. */
+@ApplicationScoped
+public class TerritoryQueries {
+    private static final int BYTES_PER_AREA = 100;
+
+    private static final QueryCache.Query<List<TerritoryRow>> OF_PARTY = new QueryCache.Query<>(
+            rows -> BYTES_PER_AREA
+                    * rows.stream().mapToInt(row -> row.areas().size()).sum(),
+            "territory");
+
+    private final QueryCache cache;
+
+    @Inject
+    TerritoryQueries(QueryCache cache) {
+        this.cache = cache;
+    }
+
+    /** Empty for a party that was never authorised. */
+    public static PartnerTerritory of(Session session, String party) {
+        return PartnerTerritory.of(
+                session.createQuery(
+                                "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
+                        .setParameter("party", party)
+                        .list(),
+                new TerritoryRepository(session).of(party));
+    }
+
+    /** The same under these of its authorisations. */
+    public static PartnerTerritory of(Session session, String party, List<CertifiedAuthorisation> authorisations) {
+        return PartnerTerritory.of(authorisations, new TerritoryRepository(session).of(party));
+    }
+
+    /** The same from the cache, for a caller that has the party's authorisations. */
+    public PartnerTerritory cached(Session session, String party, List<CertifiedAuthorisation> authorisations) {
+        return PartnerTerritory.of(
+                authorisations,
+                cache.get(session, OF_PARTY, List.of(party), () -> new TerritoryRepository(session).of(party)));
+    }
+
+    /** The territories of all who have one of these authorisations, by party. */
+    public static Map<String, PartnerTerritory> byParty(Session session, List<CertifiedAuthorisation> authorisations) {
+        Map<String, List<TerritoryRow>> rows =
+                new TerritoryRepository(session).all().stream().collect(Collectors.groupingBy(TerritoryRow::party));
+        return authorisations.stream()
+                .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty))
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        own -> PartnerTerritory.of(own.getValue(), rows.getOrDefault(own.getKey(), List.of()))));
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.governance.territory;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.hibernate.Session;
+
+/** The territories in the open database of a brand. Lists have the oldest row first. */
+@Dependent
+class TerritoryRepository {
+    private record Stored(String party, String authorisation, String areas, long fromTime, String replaces) {
+        TerritoryRow row() {
+            return new TerritoryRow(party, authorisation, words(areas), fromTime, words(replaces));
+        }
+
+        private static Set<String> words(String text) {
+            return text.isEmpty() ? Set.of() : Set.of(text.split(" ", -1));
+        }
+    }
+
+    private final Session session;
+
+    @Inject
+    TerritoryRepository(Session session) {
+        this.session = session;
+    }
+
+    void add(TerritoryRow row, long revokeAt, String commitment, String account, long now) {
+        Sql.of(
+                        "INSERT INTO territory (party, authorisation, areas, from_time, replaces, revoke_at, commitment, created_by, created_at) VALUES (?)",
+                        List.of(
+                                row.party(),
+                                row.authorisation(),
+                                String.join(" ", new TreeSet<>(row.areas())),
+                                row.from(),
+                                String.join(" ", new TreeSet<>(row.replaces())),
+                                revokeAt,
+                                commitment,
+                                account,
+                                now))
+                .execute(session);
+    }
+
+    /** When the next replaced authorisations are due to be revoked. */
+    Chore.Schedule revocationSchedule() {
+        return (open, look) -> Sql.of(
+                        "SELECT COALESCE(MIN(revoke_at), ?) FROM territory WHERE revoke_at > 0", Chore.NEVER)
+                .number(open);
+    }
+
+    /** The rows whose replaced authorisations are due to be revoked; each is returned once. */
+    List<TerritoryRow> takeDue(long now) {
+        List<Long> ids = Sql.of("SELECT id FROM territory WHERE revoke_at BETWEEN 1 AND ? FOR UPDATE", now)
+                .list(session, row -> row.getLong(1));
+        Sql.of("UPDATE territory SET revoke_at = 0 WHERE id IN (?)", ids).execute(session);
+        return rows(Sql.of("id IN (?)", ids));
+    }
+
+    List<TerritoryRow> all() {
+        return rows(Sql.of("TRUE"));
+    }
+
+    List<TerritoryRow> of(String party) {
+        return rows(Sql.of("party = ?", Sql.ascii(party)));
+    }
+
+    private List<TerritoryRow> rows(Sql condition) {
+        return Sql.of(
+                        "SELECT party, authorisation, areas, from_time, replaces FROM territory WHERE ? ORDER BY id",
+                        condition)
+                .list(session, Stored.class)
+                .stream()
+                .map(Stored::row)
+                .toList();
+    }
+}

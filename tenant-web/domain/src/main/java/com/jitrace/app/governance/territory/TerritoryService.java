@@ -1,0 +1,157 @@
+package com.jitrace.app.governance.territory;
+
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.chain.entry.Authorise;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Sets, moves and lists the territories of a brand's partners. */
+@ApplicationScoped
+public class TerritoryService {
+    public sealed interface Outcome {}
+
+    /** @param submissions rows of the brand's outbox */
+    public record Moved(List<Long> submissions) implements Outcome {}
+
+    /** Nothing was changed. */
+    public record NotMoved(List<FieldFault> faults) implements Outcome {
+        NotMoved(String field, String key, Object... arguments) {
+            this(List.of(FieldFault.of(field, key, arguments)));
+        }
+    }
+
+    /** It is no partner of the brand. */
+    public record UnknownPartner() implements Outcome {}
+
+    private final UnitOfWork unitOfWork;
+    private final Databases databases;
+    private final Organisations organisations;
+    private final TerritoryRepository rows;
+    private final TerritoryChainRepository chain;
+
+    @Inject
+    TerritoryService(
+            UnitOfWork unitOfWork,
+            Databases databases,
+            Organisations organisations,
+            TerritoryRepository rows,
+            TerritoryChainRepository chain) {
+        this.unitOfWork = unitOfWork;
+        this.databases = databases;
+        this.organisations = organisations;
+        this.rows = rows;
+        this.chain = chain;
+    }
+
+    /**
+     * Keeps the cities and counties that an authorisation cannot name. Call it before the authorisation is added to an outbox, so that it is never in
+     * force without them. The caller has checked the permission.
+     */
+    public void narrow(OrganisationId brand, Authorise authorisation, Set<String> areas) {
+        if (areas.stream().anyMatch(Divisions::known)) {
+            Party own = organisations.ownParty(brand).orElseThrow();
+            TerritoryRow row =
+                    new TerritoryRow(authorisation.to(), authorisation.auth(), areas, authorisation.from(), Set.of());
+            databases.inTransaction(brand, () -> store(own, row));
+        }
+    }
+
+    /**
+     * Gives a partner another territory for all its products. In other regions it gets a new authorisation with the same terms.
+     *
+     * @param from milliseconds since 1970, or empty for now; at the earliest, the beginning of the present territory counts
+     */
+    @Allowed(Role.BRAND_ADMIN)
+    public Outcome move(String party, String places, Optional<Long> from) {
+        OrganisationId self = unitOfWork.user().organisation();
+        if (partner(party).filter(found -> found.tenant().equals(self)).isEmpty()) {
+            return new UnknownPartner();
+        }
+        TypedTerritory typed = TypedTerritory.read("places", places);
+        Optional<String> unknown = typed.areas().stream()
+                .filter(area -> !area.equals("*") && !Areas.known(area) && !Divisions.known(area))
+                .findFirst();
+        if (typed.isBlank()) {
+            return new NotMoved("places", "tiers.no-places");
+        } else if (!typed.faults().isEmpty()) {
+            return new NotMoved(typed.faults());
+        } else if (unknown.isPresent()) {
+            return new NotMoved("places", "tiers.place-bad", unknown.get());
+        }
+        Party brand = organisations.ownParty(self).orElseThrow();
+        return unitOfWork.inTransaction(() -> move(brand, party, typed.areas(), from.orElse(unitOfWork.now())));
+    }
+
+    private Outcome move(Party brand, String party, Set<String> areas, long from) {
+        List<TerritoryRow> earlier = rows.of(party);
+        List<CertifiedAuthorisation> given = chain.authorisationsOf(party);
+        List<TerritoryMove> moves =
+                TerritoryMove.of(PartnerTerritory.of(given, earlier), areas, from, unitOfWork.now());
+        if (moves.isEmpty()) {
+            return new NotMoved("from", "territory.not-authorised");
+        } else if (moves.stream()
+                .anyMatch(move -> move.isBelowDistributor() && move.kept().isEmpty())) {
+            return new NotMoved("places", "territory.beyond-distributor");
+        }
+        List<TerritoryRow> pending = earlier.stream()
+                .filter(row -> given.stream().noneMatch(one -> one.id().equals(row.authorisation())))
+                .toList();
+        List<Long> submissions = new ArrayList<>();
+        for (TerritoryMove move : moves) {
+            String id = move.kept().map(CertifiedAuthorisation::id).orElseGet(unitOfWork::newId);
+            if (move.kept().isEmpty()) {
+                submissions.add(chain.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
+            }
+            store(brand, move.row(id, pending)).ifPresent(submissions::add);
+        }
+        return new Moved(submissions);
+    }
+
+    /** Returns the row of its note in the outbox. */
+    private Optional<Long> store(Party brand, TerritoryRow row) {
+        Optional<TerritoryChainRepository.Anchor> anchor = chain.anchor(brand, row);
+        long now = unitOfWork.now();
+        rows.add(
+                row,
+                row.replaces().isEmpty() ? 0 : Math.max(now, row.from()) + PartnerTerritory.OLD_STOCK.toMillis(),
+                anchor.map(TerritoryChainRepository.Anchor::commitment).orElse(""),
+                unitOfWork.user().accountId(),
+                now);
+        return anchor.map(TerritoryChainRepository.Anchor::submission);
+    }
+
+    /** A partner's territories, the latest first. Empty unless it is a partner of the signed-in brand, or the signed-in partner itself. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR, Role.DISTRIBUTOR, Role.SUPPLIER})
+    public Optional<List<TerritoryPeriod>> periods(String party) {
+        OrganisationId self = unitOfWork.user().organisation();
+        return partner(party)
+                .filter(found ->
+                        found.tenant().equals(self) || found.organisation().equals(self))
+                .map(found -> databases.readOnly(
+                        found.tenant(), () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
+                .map(territory -> territory.periods().stream()
+                        .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
+                        .toList());
+    }
+
+    private Optional<Party> partner(String party) {
+        return party.matches("[0-9a-f]{32}")
+                ? organisations.partyById(party).filter(found -> !found.tenant().equals(found.organisation()))
+                : Optional.empty();
+    }
+}
