@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -50,7 +51,7 @@ class SiteRecords {
     JsonObject ofItem(IssuedItem item, Set<PassportSchema> schemas) throws InterruptedException {
         for (int waits = 0; waits < WAITS_MAX; waits++) {
             ProvableVerdict found =
-                    verifying.verifyToProve(Optional.empty(), item.code().value(), Optional.empty());
+                    verifying.verifyToProve(Optional.empty(), item.code().value(), CheckLocation.NONE);
             Optional<Proof> proof = proving.prove(found)
                     .filter(made -> made.state().item().isPresent()
                             && found.verdict().events().stream()

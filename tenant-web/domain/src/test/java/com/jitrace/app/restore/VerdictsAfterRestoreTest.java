@@ -12,6 +12,7 @@ import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.adoption.AdoptingSerials;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.HiddenCodes;
@@ -214,7 +215,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
             assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(State.OPEN);
             assertThat(APPLICATION
                             .the(CapturingVerdicts.class)
-                            .fix(Optional.empty(), goods.code(1), Optional.of("DE-HH"), Language.ENGLISH)
+                            .fix(Optional.empty(), goods.code(1), CheckLocation.named("DE-HH"), Language.ENGLISH)
                             .seen())
                     .as("a report keeps what the page said")
                     .isEqualTo("OPEN");
@@ -302,7 +303,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     private Wording scanned(Optional<String> gtin, String code) {
         return new Wording(
-                scans.check(gtin, code, Optional.of("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
+                scans.check(gtin, code, CheckLocation.named("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 

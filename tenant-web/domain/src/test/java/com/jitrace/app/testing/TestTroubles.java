@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.awt.image.BufferedImage;
@@ -41,7 +42,7 @@ public record TestTroubles(TestChannel channel) {
         for (int i = 0; i < 15; i++) {
             Visit phone = new Visit(
                     "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
-            APPLICATION.the(Verifying.class).check(Optional.empty(), code, Optional.of("DE-HH"), phone);
+            APPLICATION.the(Verifying.class).check(Optional.empty(), code, CheckLocation.named("DE-HH"), phone);
         }
         return alerts(AlertKind.COPY).getLast().id();
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.channel.evidence;
 
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.RevealingCodes;
@@ -52,7 +53,7 @@ class ItemProofs {
 
     private ItemProof proof(ItemNumbers item, IssuedItem issued, Texts text) {
         CapturingVerdicts.Fixed fixed = verdicts.fix(
-                Optional.of(issued.gtin().value()), issued.code().value(), Optional.empty(), text.language());
+                Optional.of(issued.gtin().value()), issued.code().value(), CheckLocation.NONE, text.language());
         String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
         return new ItemProof(
                 item,

@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -34,23 +35,23 @@ public class AnsweringScans {
     }
 
     /** Like {@link Verifying#check}. */
-    public Verdict check(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        return completed(gtin, verifying.check(gtin, typed, region, visit));
+    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, Visit visit) {
+        return completed(gtin, verifying.check(gtin, typed, location, visit));
     }
 
     /** Like {@link Verifying#checkToProve}. */
-    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        return completed(gtin, verifying.checkToProve(gtin, typed, region, visit));
+    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, CheckLocation location, Visit visit) {
+        return completed(gtin, verifying.checkToProve(gtin, typed, location, visit));
     }
 
     /** Like {@link Verifying#verifyToProve}. */
-    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, Optional<String> region) {
-        return completed(gtin, verifying.verifyToProve(gtin, typed, region));
+    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, CheckLocation location) {
+        return completed(gtin, verifying.verifyToProve(gtin, typed, location));
     }
 
     /** The same with what the visitor's tap of an NFC tag showed. */
-    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        return completed(gtin, verifying.withTag(verifying.verifyToProve(gtin, typed, region), visit));
+    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, CheckLocation location, Visit visit) {
+        return completed(gtin, verifying.withTag(verifying.verifyToProve(gtin, typed, location), visit));
     }
 
     /** Like {@link Verifying#look}. An owner's act needs the whole record, so the chain does not stand in for the database. */

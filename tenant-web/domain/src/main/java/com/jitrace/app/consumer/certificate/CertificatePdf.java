@@ -11,6 +11,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.pdf.About;
@@ -50,7 +51,7 @@ public class CertificatePdf {
     OwnerAnswer<byte[]> draw(OwnableItem item, Owner owner, Texts chosen) {
         Texts text = About.canPrint(chosen.language().script()) ? chosen : Texts.in(Language.ENGLISH);
         ProvableVerdict answer =
-                verifying.verifyToProve(Optional.empty(), item.verdict().code(), Optional.empty());
+                verifying.verifyToProve(Optional.empty(), item.verdict().code(), CheckLocation.NONE);
         Optional<Proof> proof = proving.prove(answer);
         Optional<Long> proved = proof.flatMap(found -> found.state().item())
                 .flatMap(StateProof.ItemPath::value)

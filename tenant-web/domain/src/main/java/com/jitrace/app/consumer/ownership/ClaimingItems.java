@@ -162,7 +162,7 @@ public class ClaimingItems {
         String opening = commitments.createCommitment(
                 session,
                 CanonicalJson.EMPTY
-                        .with("city", purchase.city())
+                        .with("city", purchase.publicCity().orElseThrow())
                         .with("day", purchase.day().toString()));
         Place place = new Place(purchase.region().substring(0, 2), purchase.region(), Optional.of(opening));
         return new Observe(

@@ -60,6 +60,9 @@ public final class OwnableItemJson {
                     .ifPresent(hash ->
                             json.add("picture", "/media/" + item.issued().ref() + "/" + hash + ".jpg"));
         });
+        if (!verdict.comparison().country().isEmpty()) {
+            json.add("country", verdict.comparison().country());
+        }
         Purchase.firstDay(item).ifPresent(day -> json.add("firstDay", day.toString()));
         verdict.owner().ifPresent(owner -> json.add("owner", VerdictJson.owner(owner)));
         verdict.owner()

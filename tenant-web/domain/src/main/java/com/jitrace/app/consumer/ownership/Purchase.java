@@ -1,7 +1,9 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.consumer.verification.CityText;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Divisions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -11,15 +13,11 @@ import java.util.Optional;
  * Where and when a buyer says the item was bought.
  *
  * @param region ISO 3166-2, or a country like FR-ZZZ
- * @param city a known city of that region, or ""; no free text, because each reader of the code sees it
+ * @param city a known city of that region, an address in it, or ""
  */
 public record Purchase(String region, String city, LocalDate day) {
     Optional<OwnerRefusal> fault(OwnableItem item) {
-        if (!Areas.knownOnChain(region)
-                || !(city.isEmpty()
-                        || Cities.named(city).stream()
-                                .anyMatch(known -> known.region().equals(region)
-                                        && known.name().equals(city)))) {
+        if (!Areas.knownOnChain(region) || publicCity().isEmpty()) {
             return Optional.of(OwnerRefusal.PLACE);
         }
 
@@ -27,6 +25,15 @@ public record Purchase(String region, String city, LocalDate day) {
                         || day.isAfter(day(item.now()).plusDays(1))
                 ? Optional.of(OwnerRefusal.DAY)
                 : Optional.empty();
+    }
+
+    /** The name that is recorded: never free text or a county, because each reader of the code sees it. Empty for an unknown city. */
+    Optional<String> publicCity() {
+        boolean listed = city.isEmpty()
+                || Cities.named(city).stream()
+                        .anyMatch(known ->
+                                known.region().equals(region) && known.name().equals(city));
+        return listed ? Optional.of(city) : Divisions.of(region, city).map(CityText::of);
     }
 
     /** A day before the release, as the last one is a day after today: the buyer's day is not that of UTC. */

@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,15 +43,14 @@ public class CapturingVerdicts {
      * The verdict as the page gives it, for the place that the consumer names in the report.
      *
      * @param gtin 14 digits, or empty when there is only a code
-     * @param region ISO 3166-2, or empty
      */
-    public Fixed fix(Optional<String> gtin, String serial, Optional<String> region, Language language) {
-        return fix(scans.verifyToProve(gtin, serial, region), gtin, language);
+    public Fixed fix(Optional<String> gtin, String serial, CheckLocation location, Language language) {
+        return fix(scans.verifyToProve(gtin, serial, location), gtin, language);
     }
 
     /** The same with what the consumer's tap of an NFC tag showed. */
-    public Fixed fix(Optional<String> gtin, String serial, Optional<String> region, Language language, Visit visit) {
-        return fix(scans.verifyToProve(gtin, serial, region, visit), gtin, language);
+    public Fixed fix(Optional<String> gtin, String serial, CheckLocation location, Language language, Visit visit) {
+        return fix(scans.verifyToProve(gtin, serial, location, visit), gtin, language);
     }
 
     private Fixed fix(ProvableVerdict answer, Optional<String> gtin, Language language) {

@@ -50,7 +50,7 @@ public class FindingShops {
                         .map(ItemEvent::region)
                         .filter(named -> !named.isEmpty())
                         .reduce("", (earlier, later) -> later)
-                : verdict.place();
+                : verdict.comparison().consumer().region();
         return verdict.item()
                 .filter(item -> !region.isEmpty())
                 .map(item -> databases.read(item.brand(), session -> {

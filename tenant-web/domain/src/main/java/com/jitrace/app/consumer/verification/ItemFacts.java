@@ -67,6 +67,11 @@ record ItemFacts(
         return sale.map(Verdict.Sale::region).orElse(way.lastRegion());
     }
 
+    /** The same down to its division, if the city is a known one. */
+    String lastPlace() {
+        return sale.map(Verdict.Sale::area).orElseGet(() -> Areas.fromChain(way.lastRegion()));
+    }
+
     /** Whether goods can reach this ISO 3166-2 region from the item's channel in ordinary ways: it is in the same country, or one of the brand's markets. */
     boolean isWithinReach(String region) {
         return way.isInCountryOf(region) || Areas.overlap(markets, region);

@@ -75,7 +75,7 @@ class ProductVerdicts {
                     List.of(),
                     Optional.empty(),
                     whole,
-                    "",
+                    PlaceComparison.NONE,
                     Verdict.Standing.NONE,
                     unknown.record(),
                     new ItemLabel(

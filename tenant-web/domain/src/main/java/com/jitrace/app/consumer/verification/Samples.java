@@ -65,7 +65,7 @@ public final class Samples {
                                 "…",
                                 ""))
                         : Optional.empty(),
-                !checked ? "" : state == State.MATCH ? REGION : ELSEWHERE,
+                checked ? PlaceComparison.at(state == State.MATCH ? REGION : ELSEWHERE) : PlaceComparison.NONE,
                 standing(state, month),
                 new Verdict.Record(0, 0, now, List.of()),
                 ItemLabel.NONE,

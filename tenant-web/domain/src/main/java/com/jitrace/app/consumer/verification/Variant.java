@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.geo.Regions;
 import java.util.Optional;
 
 /**
@@ -10,7 +9,7 @@ import java.util.Optional;
  * @param colour red, amber, green, blue or grey
  */
 record Variant(String key, String colour) {
-    /** A good item, before a place is named. */
+    /** A good item, before a place has decided anything. */
     static final Variant ON_RECORD = new Variant("OPEN", "blue");
 
     static final Variant NO_PLACES = new Variant("OPEN.noplace", "blue");
@@ -117,9 +116,8 @@ record Variant(String key, String colour) {
 
     /** What the record says of a sold item, whatever its checks. A buyer may scan it months later, so only an owner or an expiry warns. */
     static Variant ofSale(Verdict verdict) {
-        String key = verdict.sale()
-                .map(sale -> Regions.isCalled(sale.region(), sale.city()) ? "SOLD.nocity" : "SOLD")
-                .orElse("SOLD.owned");
+        // the place is one text, with its city if it has one
+        String key = verdict.sale().isPresent() ? "SOLD.nocity" : "SOLD.owned";
         return new Variant(
                 verdict.isSupplied() ? SUPPLIED.key() : key,
                 verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
@@ -140,6 +138,9 @@ record Variant(String key, String colour) {
         } else if (verdict.mayLackWarning()) {
             return new Variant("OPEN.restored", "blue");
         }
-        return TagRules.invitation(verdict).orElse(verdict.place().isEmpty() ? ON_RECORD : NO_PLACES);
+        boolean undecided = verdict.place().isEmpty()
+                || verdict.isSaid(VerdictRules.NEIGHBOURING)
+                || verdict.isSaid(VerdictRules.TOO_WIDE);
+        return TagRules.invitation(verdict).orElse(undecided ? ON_RECORD : NO_PLACES);
     }
 }

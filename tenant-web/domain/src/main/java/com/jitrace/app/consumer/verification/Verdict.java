@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
  * @param inside the parts that the brand shows to everyone
  * @param sale where and when it was sold
  * @param recall the recall in force
- * @param place the consumer's region (ISO 3166-2) that was compared, or ""
+ * @param comparison the consumer's place and those of the item
  * @param standing status of the item, and how often it was checked
  * @param record the state of the read model
  * @param label what should be printed on the item
@@ -50,7 +53,7 @@ public record Verdict(
         List<ShownPart> inside,
         Optional<Sale> sale,
         Optional<Recall> recall,
-        String place,
+        PlaceComparison comparison,
         Standing standing,
         Record record,
         ItemLabel label,
@@ -74,11 +77,16 @@ public record Verdict(
                 List.of(),
                 Optional.empty(),
                 recall,
-                "",
+                PlaceComparison.NONE,
                 Standing.NONE,
                 new Record(0, 0, now, List.of()),
                 ItemLabel.NONE,
                 PackReasons.NONE);
+    }
+
+    /** The consumer's area that was compared, or "". */
+    public String place() {
+        return comparison.consumer().area();
     }
 
     /** Whether a restore may have lost something that speaks against the item. */
@@ -104,7 +112,7 @@ public record Verdict(
                 inside,
                 sale,
                 recall,
-                place,
+                comparison,
                 standing,
                 record,
                 label,
@@ -113,8 +121,22 @@ public record Verdict(
 
     Verdict with(PackReasons ofPacks) {
         return new Verdict(
-                state, code, item, brand, domain, product, reasons, journey, inside, sale, recall, place, standing,
-                record, label, ofPacks);
+                state,
+                code,
+                item,
+                brand,
+                domain,
+                product,
+                reasons,
+                journey,
+                inside,
+                sale,
+                recall,
+                comparison,
+                standing,
+                record,
+                label,
+                ofPacks);
     }
 
     /** The product as the item's label has it, which may be an earlier version than {@link #product}. */
@@ -161,7 +183,26 @@ public record Verdict(
      * @param byBrand whether the brand itself recorded it; otherwise an authorised partner did
      * @param day at its place
      */
-    public record Step(ItemEvent event, String city, boolean byBrand, LocalDate day) {}
+    public record Step(ItemEvent event, String city, boolean byBrand, LocalDate day) {
+        /** Whether this step of a journey is a shipment that its sender corrected at once. */
+        public static boolean isTakenBack(List<Step> steps, int at) {
+            ItemEvent event = steps.get(at).event();
+            return event.act().equals("ship")
+                    && at + 1 < steps.size()
+                    && steps.get(at + 1).event().act().equals("correct")
+                    && steps.get(at + 1).event().author().equals(event.author());
+        }
+
+        /** The division of its city, if that is a known one. */
+        public Optional<String> division() {
+            return city.isEmpty() ? Optional.empty() : Divisions.of(event.region(), city);
+        }
+
+        /** Its division or else its region; "" without a place. */
+        public String area() {
+            return division().orElse(Areas.fromChain(event.region()));
+        }
+    }
 
     /**
      * A recorded sale.
@@ -183,6 +224,16 @@ public record Verdict(
 
         public String country() {
             return region.substring(0, 2);
+        }
+
+        /** The division of its city, if that is a known one. */
+        public Optional<String> division() {
+            return city.isEmpty() ? Optional.empty() : Divisions.of(region, city);
+        }
+
+        /** Its division or else its region. */
+        public String area() {
+            return division().orElse(Areas.fromChain(region));
         }
     }
 
@@ -298,6 +349,14 @@ public record Verdict(
         return journey.stream().map(Step::event).toList();
     }
 
+    /** The log indices of the shipments that were not taken back. */
+    public List<Long> shipments() {
+        return IntStream.range(0, journey.size())
+                .filter(at -> journey.get(at).event().act().equals("ship") && !Step.isTakenBack(journey, at))
+                .mapToObj(at -> journey.get(at).event().leafIndex())
+                .toList();
+    }
+
     public Optional<Owner> owner() {
         return Owner.of(events());
     }
@@ -352,7 +411,7 @@ public record Verdict(
      */
     public String reference() {
         String answered = String.join(
-                "\n", code, state.name(), place, String.valueOf(record.height()), String.valueOf(record.checkedAt()));
+                "\n", code, state.name(), place(), String.valueOf(record.height()), String.valueOf(record.checkedAt()));
         String hex = Hash.over(answered.getBytes(StandardCharsets.UTF_8)).hex().toUpperCase(Locale.ROOT);
         return hex.substring(0, 5) + "-" + hex.substring(5, 10);
     }

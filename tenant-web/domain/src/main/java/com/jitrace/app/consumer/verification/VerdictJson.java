@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.json.JsonFactory;
@@ -82,14 +83,10 @@ public final class VerdictJson {
         if (!verdict.inside().isEmpty()) {
             json.add("inside", inside(verdict));
         }
-        verdict.sale()
-                .ifPresent(sale -> json.add(
-                        "sale",
-                        JsonFactory.object()
-                                .add("date", sale.day())
-                                .add("city", sale.city())
-                                .add("region", sale.region())
-                                .add("country", sale.country())));
+        verdict.sale().ifPresent(sale -> json.add("sale", sale(sale)));
+        if (!verdict.place().isEmpty()) {
+            json.add("place", place(verdict.comparison()));
+        }
         verdict.recall().ifPresent(recall -> json.add("recall", recall(recall)));
         if (verdict.isGuessable()) {
             json.add(
@@ -102,6 +99,30 @@ public final class VerdictJson {
         }
         verdict.owner().ifPresent(owner -> json.add("owner", owner(owner)));
         return json.build();
+    }
+
+    private static JsonObjectBuilder sale(Verdict.Sale sale) {
+        JsonObjectBuilder json = JsonFactory.object()
+                .add("date", sale.day())
+                .add("city", sale.city())
+                .add("region", sale.region())
+                .add("country", sale.country());
+        sale.division().ifPresent(division -> json.add("division", division));
+        return json;
+    }
+
+    private static JsonObjectBuilder place(PlaceComparison comparison) {
+        CheckLocation consumer = comparison.consumer();
+        JsonObjectBuilder json = JsonFactory.object()
+                .add("region", consumer.region())
+                .add("destination", JsonFactory.array(comparison.destination()));
+        if (!consumer.division().isEmpty()) {
+            json.add("division", consumer.division());
+        }
+        comparison
+                .distance()
+                .ifPresent(far -> json.add("kilometres", far.kilometres()).add("from", far.area()));
+        return json;
     }
 
     private static JsonArrayBuilder findings(Verdict verdict, Language language) {
@@ -210,16 +231,19 @@ public final class VerdictJson {
 
     private static JsonArrayBuilder journey(Verdict verdict) {
         JsonArrayBuilder steps = JsonFactory.array();
-        verdict.journey()
-                .forEach(step -> steps.add(JsonFactory.object()
-                        .add("act", step.event().act())
-                        .add("time", step.event().blockTime())
-                        .add("day", step.day().toString())
-                        .add("country", step.event().country())
-                        .add("region", step.event().region())
-                        .add("city", step.city())
-                        .add("by", step.byBrand() ? "brand" : "partner")
-                        .add("entry", step.event().leafIndex())));
+        for (Verdict.Step step : verdict.journey()) {
+            JsonObjectBuilder json = JsonFactory.object()
+                    .add("act", step.event().act())
+                    .add("time", step.event().blockTime())
+                    .add("day", step.day().toString())
+                    .add("country", step.event().country())
+                    .add("region", step.event().region())
+                    .add("city", step.city())
+                    .add("by", step.byBrand() ? "brand" : "partner")
+                    .add("entry", step.event().leafIndex());
+            step.division().ifPresent(division -> json.add("division", division));
+            steps.add(json);
+        }
         return steps;
     }
 }

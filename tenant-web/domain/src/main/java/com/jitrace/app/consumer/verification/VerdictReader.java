@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -41,7 +42,7 @@ class VerdictReader {
         this.proofReader = proofReader;
     }
 
-    record Asked(Optional<String> gtin, Optional<String> region, long now, boolean toProve) {}
+    record Asked(Optional<String> gtin, CheckLocation location, long now, boolean toProve) {}
 
     /** Empty when no brand issued this code, or issued it for another GTIN. */
     Optional<ProvableVerdict> read(Code code, Asked asked) {
@@ -60,7 +61,7 @@ class VerdictReader {
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(session, item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
-                customerRecalls.addTo(verdict(found, brand, asked.region())),
+                customerRecalls.addTo(verdict(found, brand, asked.location())),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }
@@ -78,9 +79,9 @@ class VerdictReader {
     private record Known(
             IssuedItem item, Optional<PrintedSerial> serial, ItemFacts facts, Optional<ProofData> ground) {}
 
-    private static Verdict verdict(Known known, Optional<Organisation> brand, Optional<String> region) {
+    private static Verdict verdict(Known known, Optional<Organisation> brand, CheckLocation location) {
         ItemFacts facts = known.facts();
-        VerdictRules judgement = VerdictRules.of(facts, region);
+        VerdictRules judgement = VerdictRules.of(facts, location);
         return new Verdict(
                 judgement.state(),
                 known.item().code().value(),
@@ -99,7 +100,7 @@ class VerdictReader {
                 facts.inside(),
                 facts.sale(),
                 facts.recall(),
-                region.orElse(""),
+                PlaceComparison.of(facts, location),
                 facts.standing(),
                 facts.record(),
                 facts.label(),

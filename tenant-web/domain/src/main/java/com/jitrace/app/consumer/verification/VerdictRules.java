@@ -2,18 +2,23 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Towns;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * The rules that derive a verdict's state and reasons from the facts. They have no side effects, so that a test can produce every state by its real
@@ -40,6 +45,16 @@ record VerdictRules(State state, List<Reason> reasons) {
     /** The place is outside the item's way, but goods get there in ordinary ways too. */
     static final String OTHER_REGION = "place.other-region";
 
+    /** A position in a city next to the territory. */
+    static final String NEIGHBOURING = "place.neighbouring";
+
+    /** A region or country of which the territory has only some cities. */
+    static final String TOO_WIDE = "place.too-wide";
+
+    static final String IN_MARKET = "place.market";
+    static final String ANYWHERE = "place.anywhere";
+    static final String OWNED = "place.owned";
+
     static final String QUIET = "history.quiet";
     static final String AFTER_SALE = "history.after-sale";
     static final String REPEATED = "history.repeated";
@@ -61,9 +76,9 @@ record VerdictRules(State state, List<Reason> reasons) {
     /** From this number on, the page says that several people had the hidden code. */
     private static final int SEVERAL_CLAIMS = 2;
 
-    static VerdictRules of(ItemFacts facts, Optional<String> region) {
+    static VerdictRules of(ItemFacts facts, CheckLocation location) {
         Reason issued = new Reason(Question.ISSUED, Answer.FITS, "", "");
-        List<Reason> reasons = List.of(issued, status(facts), place(facts, region), history(facts));
+        List<Reason> reasons = List.of(issued, status(facts), place(facts, location), history(facts));
         return new VerdictRules(state(facts, reasons), reasons);
     }
 
@@ -160,40 +175,72 @@ record VerdictRules(State state, List<Reason> reasons) {
     }
 
     /** The place fits where the item was last recorded or sold and, before a sale, in the territory of its holder. A sold item may be anywhere. */
-    private static Reason place(ItemFacts facts, Optional<String> region) {
-        String last = facts.lastRegion();
+    private static Reason place(ItemFacts facts, CheckLocation location) {
         if (facts.owner().isPresent()) {
-            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.owned", "");
-        }
-        if (facts.status().equals(ItemState.CONSUMED)
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, OWNED, "");
+        } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.supplied()
                 || facts.way().mark() != GoodsMark.NONE) {
-            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.anywhere", "");
-        }
-        if (region.isEmpty()) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, ANYWHERE, "");
+        } else if (location.isEmpty()) {
             return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.not-asked", "");
+        } else if (facts.sale().isPresent()) {
+            return isAt(facts.lastPlace(), location)
+                    ? new Reason(Question.PLACE, Answer.FITS, "place.fits", facts.lastRegion())
+                    : new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.sold-elsewhere", facts.lastRegion());
         }
-        if (facts.sale().isPresent()
-                ? Areas.overlap(last, region.get())
-                : facts.way().isAtLastRecord(region.get())) {
+        return placeBeforeSale(facts, location);
+    }
+
+    /** The arguments stay ISO codes, as programs expect them. */
+    private static Reason placeBeforeSale(ItemFacts facts, CheckLocation location) {
+        ItemWay way = facts.way();
+        String last = facts.lastRegion();
+        ItemWay.Fit fit = way.fit(location);
+        if (fit == ItemWay.Fit.NEIGHBOUR) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, NEIGHBOURING, last);
+        } else if (fit == ItemWay.Fit.OUTSIDE) {
+            return new Reason(
+                    Question.PLACE,
+                    Answer.DIFFERS,
+                    facts.isWithinReach(location.region()) ? OTHER_REGION : "place.elsewhere",
+                    last);
+        } else if (way.withPartner() && isWiderThan(way.territory(), location)) {
+            return new Reason(Question.PLACE, Answer.NOT_CHECKED, TOO_WIDE, last);
+        }
+        boolean inMarket =
+                location.areas().anyMatch(area -> way.covers(area) || (!way.withPartner() && facts.isAtHome(area)));
+        boolean atLastPlace =
+                Regions.known(last) && Regions.known(location.region()) && isAt(facts.lastPlace(), location);
+        // outside a partner's territory, only the last record lets a place fit
+        if (atLastPlace || (!inMarket && way.withPartner() && !way.territory().isEmpty())) {
             return new Reason(Question.PLACE, Answer.FITS, "place.fits", last);
         }
-        if (facts.sale().isPresent()) {
-            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.sold-elsewhere", last);
-        }
-        boolean withPartner = facts.way().withPartner();
-        if (facts.way().covers(region.get()) || (!withPartner && facts.isAtHome(region.get()))) {
-            return new Reason(Question.PLACE, Answer.FITS, "place.market", region.get());
-        }
         // goods leave a brand without a recorded shipment too
-        if (!withPartner || facts.way().territory().isEmpty()) {
-            return new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.nothing-recorded", "");
-        }
-        return new Reason(
-                Question.PLACE,
-                Answer.DIFFERS,
-                facts.isWithinReach(region.get()) ? OTHER_REGION : "place.elsewhere",
-                last);
+        return inMarket
+                ? new Reason(Question.PLACE, Answer.FITS, IN_MARKET, location.region())
+                : new Reason(Question.PLACE, Answer.NOT_CHECKED, "place.nothing-recorded", "");
+    }
+
+    private static boolean isWiderThan(Set<String> territory, CheckLocation location) {
+        List<String> inside = territory.stream()
+                .filter(area -> location.areas().anyMatch(one -> Areas.overlap(area, one)))
+                .toList();
+        return !Divisions.isCity(Divisions.city(location.area()))
+                && !inside.isEmpty()
+                && inside.stream().allMatch(Divisions::known);
+    }
+
+    /** Whether one of the consumer's cities is that of the place. Towns as close as Lyon and Villeurbanne count as one. */
+    private static boolean isAt(String place, CheckLocation location) {
+        String city = Divisions.city(place);
+        return location.areas()
+                .map(Divisions::city)
+                .anyMatch(area -> Areas.overlap(city, area)
+                        || (Divisions.known(city)
+                                && Divisions.known(area)
+                                && Divisions.kilometres(city, area).stream()
+                                        .anyMatch(kilometres -> kilometres <= Towns.TOLERANCE_KILOMETRES)));
     }
 
     /** The answer depends on earlier checks, and on the brand's marks and alerts. It is the same for every consumer. */

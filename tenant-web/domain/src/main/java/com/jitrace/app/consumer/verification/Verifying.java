@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CountingChecks;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.tap.CheckingTaps;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,8 +46,8 @@ public class Verifying {
     }
 
     /** The verdict for a consumer. The check is counted for later verdicts. */
-    public Verdict check(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        return counted(withTag(answer(gtin, typed, region, false), visit), region, visit)
+    public Verdict check(Optional<String> gtin, String typed, CheckLocation location, Visit visit) {
+        return counted(withTag(answer(gtin, typed, location, false), visit), location, visit)
                 .verdict();
     }
 
@@ -57,12 +58,12 @@ public class Verifying {
 
     /** The same together with the item as its checks are counted. */
     public ProvableVerdict look(String code) {
-        return answer(Optional.empty(), code, Optional.empty(), false);
+        return answer(Optional.empty(), code, CheckLocation.NONE, false);
     }
 
     /** A consumer's verdict with the input for a proof. */
-    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, Optional<String> region, Visit visit) {
-        return counted(withTag(answer(gtin, typed, region, true), visit), region, visit);
+    public ProvableVerdict checkToProve(Optional<String> gtin, String typed, CheckLocation location, Visit visit) {
+        return counted(withTag(answer(gtin, typed, location, true), visit), location, visit);
     }
 
     /**
@@ -94,8 +95,8 @@ public class Verifying {
         }
     }
 
-    private ProvableVerdict counted(ProvableVerdict answer, Optional<String> region, Visit visit) {
-        answer.checked().ifPresent(item -> counting.count(item, visit, region.orElse("")));
+    private ProvableVerdict counted(ProvableVerdict answer, CheckLocation location, Visit visit) {
+        answer.checked().ifPresent(item -> counting.count(item, visit, location));
         return answer;
     }
 
@@ -104,17 +105,17 @@ public class Verifying {
      *
      * @param gtin the 14 digits of the link, or empty when only a code was typed
      * @param typed the serial of the link, or the typed text
-     * @param region the consumer's ISO 3166-2 region, or empty
+     * @param location where the consumer is
      */
-    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, Optional<String> region) {
-        return answer(gtin, typed, region, true);
+    public ProvableVerdict verifyToProve(Optional<String> gtin, String typed, CheckLocation location) {
+        return answer(gtin, typed, location, true);
     }
 
-    private ProvableVerdict answer(Optional<String> gtin, String typed, Optional<String> region, boolean toProve) {
+    private ProvableVerdict answer(Optional<String> gtin, String typed, CheckLocation location, boolean toProve) {
         long now = clock.millis();
         try {
             Optional<Code> code = Code.read(typed);
-            VerdictReader.Asked asked = new VerdictReader.Asked(gtin, region, now, toProve);
+            VerdictReader.Asked asked = new VerdictReader.Asked(gtin, location, now, toProve);
             return code.flatMap(issued -> verdicts.read(issued, asked))
                     .or(() -> gtin.flatMap(digits -> serials.code(digits, typed))
                             .flatMap(adopted -> verdicts.read(adopted, asked)))

@@ -82,6 +82,11 @@ public final class Wording {
         return !warns() && (colour().equals("green") || isReassuring() || variant.equals(Variant.ofSale(verdict)));
     }
 
+    /** What is said about the consumer's place and those of the item. */
+    public PlaceWording places() {
+        return new PlaceWording(verdict, text);
+    }
+
     /** Whether the consumer's place is all that a green answer lacks. */
     public boolean isOnlyPlaceOpen() {
         return variant.equals(Variant.ON_RECORD) && !verdict.packs().adviseAgainst();
@@ -214,7 +219,9 @@ public final class Wording {
 
     private Object[] sale() {
         return verdict.sale()
-                .map(sale -> new Object[] {day(LocalDate.parse(sale.day())), sale.city(), place(sale.region())})
+                .map(sale -> new Object[] {
+                    day(LocalDate.parse(sale.day())), "", Regions.withCity(sale.city(), sale.region(), text.language())
+                })
                 .orElseGet(() -> new Object[] {"", "", ""});
     }
 
@@ -294,10 +301,7 @@ public final class Wording {
                 text.say(
                         "why." + reason.detail(),
                         reason.detail().equals(VerdictRules.EXPIRED) ? expiry() : reason.argument());
-            case PLACE ->
-                reason.answer() == Verdict.Answer.DIFFERS && reason.argument().isEmpty()
-                        ? text.say("why.place.no-market", place(verdict.place()))
-                        : text.say("why." + reason.detail(), place(verdict.place()), place(reason.argument()));
+            case PLACE -> places().why(reason);
             case TAG -> text.say("why." + reason.detail(), reason.argument());
             case HISTORY -> history(reason.detail(), verdict.standing());
         };
@@ -313,9 +317,9 @@ public final class Wording {
                 standing.checksSinceSale());
     }
 
-    /** A region's name with its country, or "". */
-    public String place(String region) {
-        return region.isEmpty() ? "" : Regions.name(region, text.language());
+    /** An area's full name, or "". */
+    public String place(String area) {
+        return area.isEmpty() ? "" : Regions.name(area, text.language());
     }
 
     /** The day of a time in milliseconds since 1970: that of its step, if it is the block of one, else that of UTC. */

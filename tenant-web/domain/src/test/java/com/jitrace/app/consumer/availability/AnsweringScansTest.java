@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsName;
 import com.jitrace.app.goods.mark.MarkingGoods;
@@ -118,7 +119,11 @@ class AnsweringScansTest {
         return new Wording(
                 APPLICATION
                         .the(AnsweringScans.class)
-                        .check(Optional.empty(), code, Optional.empty(), Visit.of("GET", "192.0.2.1", header -> null)),
+                        .check(
+                                Optional.empty(),
+                                code,
+                                CheckLocation.NONE,
+                                Visit.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 }

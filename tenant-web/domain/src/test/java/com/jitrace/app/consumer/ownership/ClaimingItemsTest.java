@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
@@ -50,7 +51,7 @@ class ClaimingItemsTest {
                 .isEqualTo(inAShop.item().verdict().sale());
         assertThat(APPLICATION
                         .the(Verifying.class)
-                        .verifyToProve(Optional.empty(), buyer.code(), Optional.of("US-NY"))
+                        .verifyToProve(Optional.empty(), buyer.code(), CheckLocation.named("US-NY"))
                         .verdict()
                         .state())
                 .isEqualTo(State.SOLD);

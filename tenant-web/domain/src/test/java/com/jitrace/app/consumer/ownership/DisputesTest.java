@@ -15,6 +15,7 @@ import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
@@ -92,7 +93,7 @@ class DisputesTest {
                 .check(
                         Optional.empty(),
                         cheat.code(),
-                        Optional.of("CN-SH"),
+                        CheckLocation.named("CN-SH"),
                         new Visit("192.0.2.9", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
 

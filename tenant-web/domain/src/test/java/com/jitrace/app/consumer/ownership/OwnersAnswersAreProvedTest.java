@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.checkpoint.Genesis;
 import com.jitrace.chain.entry.OwnersWord;
@@ -45,7 +46,7 @@ class OwnersAnswersAreProvedTest {
         TestOwner.APPLICATION.settleAndPublish();
         ProvableVerdict found = TestOwner.APPLICATION
                 .the(Verifying.class)
-                .verifyToProve(Optional.empty(), owner.code(), Optional.empty());
+                .verifyToProve(Optional.empty(), owner.code(), CheckLocation.NONE);
         String answer = VerdictJson.of(found.verdict(), proving.prove(found), Language.ENGLISH)
                 .toString();
         assertThat(status(answer, owner)).isEqualTo(status);

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.report.SomeReports;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -26,7 +27,7 @@ class MakingReportPdfTest {
                 .fix(
                         Optional.of(SomeReports.SUBJECT.gtin()),
                         SomeReports.SUBJECT.serial(),
-                        Optional.empty(),
+                        CheckLocation.NONE,
                         Language.ENGLISH);
         Reporting.Outcome outcome = application
                 .the(Reporting.class)

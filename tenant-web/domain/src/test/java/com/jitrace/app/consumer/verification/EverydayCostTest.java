@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -22,10 +23,10 @@ class EverydayCostTest {
     @Test
     void theFirstVerdictOnAnItemNeedsNoStatement() {
         String code = channel.code(5);
-        verifying.verifyToProve(Optional.empty(), channel.code(0), Optional.empty());
+        verifying.verifyToProve(Optional.empty(), channel.code(0), CheckLocation.NONE);
 
         DatabaseWork work = application.count(() -> assertThat(verifying
-                        .verifyToProve(Optional.empty(), code, Optional.empty())
+                        .verifyToProve(Optional.empty(), code, CheckLocation.NONE)
                         .verdict()
                         .state())
                 .isEqualTo(State.OPEN));
@@ -63,7 +64,7 @@ class EverydayCostTest {
                 .forEach(item -> verifying.check(
                         Optional.empty(),
                         channel.code(item),
-                        Optional.empty(),
+                        CheckLocation.NONE,
                         new Visit("127.0.0.1", "Mozilla/5.0", true)));
         return application.count(application::deliverEvents).statements();
     }

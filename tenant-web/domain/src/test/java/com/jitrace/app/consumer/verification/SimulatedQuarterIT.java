@@ -16,6 +16,7 @@ import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.GoodsMarks;
@@ -146,7 +147,7 @@ class SimulatedQuarterIT {
 
     private Check answer(Session session, SimulatedMarket.Scan scan) {
         ItemFacts facts = facts(session, scan);
-        VerdictRules rules = VerdictRules.of(facts, Optional.of(scan.typed()).filter(place -> !place.isEmpty()));
+        VerdictRules rules = VerdictRules.of(facts, CheckLocation.named(scan.typed()));
         String colour = Variant.of(new Verdict(
                         rules.state(),
                         "",
@@ -159,7 +160,7 @@ class SimulatedQuarterIT {
                         List.of(),
                         facts.sale(),
                         Optional.empty(),
-                        scan.typed(),
+                        PlaceComparison.of(facts, CheckLocation.named(scan.typed())),
                         facts.standing(),
                         facts.record(),
                         facts.label(),

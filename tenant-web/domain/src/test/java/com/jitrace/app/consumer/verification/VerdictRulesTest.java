@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Voices;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -333,7 +334,7 @@ class VerdictRulesTest {
                 false,
                 ItemLabel.NONE,
                 record);
-        return VerdictRules.of(facts, Optional.of(region).filter(r -> !r.isEmpty()));
+        return VerdictRules.of(facts, CheckLocation.named(region));
     }
 
     private static Verdict.Step step(String act, String region) {

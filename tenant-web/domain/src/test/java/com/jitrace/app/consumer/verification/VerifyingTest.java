@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -99,7 +100,7 @@ class VerifyingTest {
                 .check(
                         Optional.empty(),
                         BOTTLES.code(item),
-                        Optional.of(region).filter(named -> !named.isEmpty()),
+                        CheckLocation.named(region),
                         new Visit("127.0." + person + ".1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
         return new Wording(verdict, Texts.in(Language.ENGLISH));

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.Source;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -78,7 +79,7 @@ class DemoMonth {
 
     private CheckedItem item(List<String> codes, int index) {
         return verifying
-                .verifyToProve(Optional.empty(), codes.get(index), Optional.empty())
+                .verifyToProve(Optional.empty(), codes.get(index), CheckLocation.NONE)
                 .checked()
                 .orElseThrow();
     }

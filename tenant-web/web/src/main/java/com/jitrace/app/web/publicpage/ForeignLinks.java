@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomains;
@@ -79,14 +80,16 @@ public class ForeignLinks {
     private boolean isOfBrand(String host, Address code) {
         String domain = verifying
                 .verifyToProve(
-                        code.gtin().filter(gtin -> Code.read(code.serial()).isEmpty()), code.serial(), Optional.empty())
+                        code.gtin().filter(gtin -> Code.read(code.serial()).isEmpty()),
+                        code.serial(),
+                        CheckLocation.NONE)
                 .verdict()
                 .domain();
         return !domain.isEmpty() && ("." + host).endsWith("." + domain);
     }
 
     private boolean report(String host, Address code, Language language) {
-        CapturingVerdicts.Fixed verdict = verdicts.fix(code.gtin(), code.serial(), Optional.empty(), language);
+        CapturingVerdicts.Fixed verdict = verdicts.fix(code.gtin(), code.serial(), CheckLocation.NONE, language);
         return reporting.reportLink(
                 new ReportAddress(code, "", false).subject(verdict.seen()), host, verdict.answered());
     }

@@ -3,9 +3,9 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -109,9 +109,8 @@ public class ReportServlet extends HttpServlet {
         }
         page.about(kind.get());
         page.type(text(request, "details"), text(request, "shop"), text(request, "region"), text(request, "city"));
-        String region = text(request, "region");
-        Optional<String> place = new TypedPlace(region, "").certain();
-        if (!region.isEmpty() && place.isEmpty()) {
+        Optional<ReportedPlace> place = ReportedPlace.read(text(request, "region"), text(request, "city"));
+        if (place.isEmpty()) {
             page.refuse(List.of("report.region-unknown"));
             response.setStatus(UNPROCESSABLE);
             show(request, response, page);
@@ -125,10 +124,18 @@ public class ReportServlet extends HttpServlet {
             return;
         }
         ReportWords words = new ReportWords(
-                kind.get(), text(request, "details"), text(request, "shop"), place.orElse(""), text(request, "city"));
+                kind.get(),
+                text(request, "details"),
+                text(request, "shop"),
+                place.get().region(),
+                place.get().city());
         Language language = ItemServlet.chosen(request);
-        CapturingVerdicts.Fixed fixed =
-                fixing.fix(address.code().gtin(), address.code().serial(), place, language, ItemServlet.visit(request));
+        CapturingVerdicts.Fixed fixed = fixing.fix(
+                address.code().gtin(),
+                address.code().serial(),
+                place.get().location(),
+                language,
+                ItemServlet.visit(request));
         Reporting.Outcome outcome;
         try {
             outcome = reporting.report(address.subject(fixed.seen()), words, photos(request), fixed.answered());

@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PackReasons;
+import com.jitrace.app.consumer.verification.PlaceComparison;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
@@ -38,7 +39,7 @@ class ItemPageTest {
                 State.SOLD,
                 "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. That is right if you bought it then, or got it as a present. "
                         + "If it is on offer as new, ask the seller why.",
-                "记录显示已售出：2026年10月5日，法国法兰西岛Paris。如果是您当时购买或获赠的，这是正常的。如果它仍被当作新品出售，请向卖家询问原因。");
+                "记录显示已售出：2026年10月5日，法国法兰西岛巴黎。如果是您当时购买或获赠的，这是正常的。如果它仍被当作新品出售，请向卖家询问原因。");
         assertSays(
                 State.RECALLED,
                 "Recalled: stop using this product. Lot L-19: The cork leaks. Bring the bottle back.",
@@ -421,7 +422,7 @@ class ItemPageTest {
                 List.of(),
                 Optional.of(sale),
                 Optional.of(new Verdict.Recall("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
-                "",
+                PlaceComparison.NONE,
                 new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2),
                 new Verdict.Record(5, TIME, TIME + 1_000, List.of()),
                 ItemLabel.NONE,
@@ -442,7 +443,7 @@ class ItemPageTest {
                 verdict.inside(),
                 verdict.sale(),
                 recall,
-                "",
+                PlaceComparison.NONE,
                 verdict.standing(),
                 record,
                 ItemLabel.NONE,
@@ -463,7 +464,7 @@ class ItemPageTest {
                 inside,
                 verdict.sale(),
                 verdict.recall(),
-                "",
+                PlaceComparison.NONE,
                 verdict.standing(),
                 verdict.record(),
                 ItemLabel.NONE,

@@ -76,7 +76,7 @@ class VerdictCardTest {
                 List.of(),
                 sample.sale(),
                 sample.recall(),
-                sample.place(),
+                sample.comparison(),
                 sample.standing(),
                 sample.record(),
                 ItemLabel.NONE,

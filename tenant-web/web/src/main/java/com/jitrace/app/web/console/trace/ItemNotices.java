@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.report.ReportFilter;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -66,7 +67,7 @@ public class ItemNotices {
     private Said recall(Code code) {
         Wording words = new Wording(
                 verifying
-                        .verifyToProve(Optional.empty(), code.value(), Optional.empty())
+                        .verifyToProve(Optional.empty(), code.value(), CheckLocation.NONE)
                         .verdict(),
                 shell.text());
         return new Said(words.headline() + " " + words.advice(), "");

@@ -2,13 +2,18 @@ package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.verification.ConsumerLocations;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
+import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
@@ -46,17 +51,26 @@ import org.jspecify.annotations.Nullable;
 public class ItemsResource {
     private static final String REGION = "[A-Z]{2}-[A-Z0-9]{1,3}";
 
-    @Schema(description = "A region or a city; coordinates are not accepted")
+    @Schema(description = "A region, a division, the cities near a position, or a name; coordinates are not accepted")
     public record PlaceCheck(
             @Schema(description = "An ISO 3166-2 code like DE-HH")
             Optional<String> region,
 
-            @Schema(description = "Without a region: a name whose cities are all in one region")
+            @Schema(description = "A prefecture, county or town, like CN-4405")
+            Optional<String> division,
+
+            @Schema(description = "In place of the others: up to 4 cities around a position, the nearest first")
+            Optional<List<String>> near,
+
+            @Schema(description = "Without the others: the name of one city, or a Chinese address")
             Optional<String> city)
             implements HasAlternatives {
         @Override
         public Set<String> unused(Set<String> sent) {
-            return sent.contains("region") ? Set.of("city") : Set.of();
+            if (sent.contains("near")) {
+                return Set.of("region", "division", "city");
+            }
+            return sent.contains("region") || sent.contains("division") ? Set.of("city") : Set.of();
         }
     }
 
@@ -83,6 +97,14 @@ public class ItemsResource {
                                     "An ISO 3166-2 code like DE-HH, or a country like DE; adds the check of the place")
                     @Nullable
                     String region,
+            @QueryParam("division") @Parameter(description = "A prefecture, county or town, like CN-4405") @Nullable
+                    String division,
+            @QueryParam("near")
+                    @Parameter(
+                            description =
+                                    "In place of region and division: up to 4 cities around a position, with commas, the nearest first")
+                    @Nullable
+                    String near,
             @QueryParam("lang") @Parameter(description = "The headline's language, like fr or zh-CN") @Nullable
                     String language,
             @QueryParam("e")
@@ -94,7 +116,13 @@ public class ItemsResource {
                 visit -> data == null || mac == null || !http.getMethod().equals("GET")
                         ? visit
                         : visit.withTap(scans.redeemTap(address.serial(), data, mac, visit));
-        return answer(address, Optional.ofNullable(region), Optional.ofNullable(language), tapping);
+        address.refuseMalformedGtin();
+        CheckLocation location = location(
+                        Optional.ofNullable(region),
+                        Optional.ofNullable(division),
+                        Optional.ofNullable(near).map(codes -> List.of(codes.split(",", -1))))
+                .orElse(CheckLocation.NONE);
+        return answer(address, location, Optional.ofNullable(language), tapping);
     }
 
     @POST
@@ -104,8 +132,40 @@ public class ItemsResource {
     @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city")
     @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
     public Response check(@BeanParam ItemAddress address, PlaceCheck request) {
-        String region = request.region().orElseGet(() -> region(Requests.text(request.city(), "city")));
-        return answer(address, Optional.of(region), Optional.empty(), UnaryOperator.identity());
+        address.refuseMalformedGtin();
+        CheckLocation location = location(request.region(), request.division(), request.near())
+                .orElseGet(() -> CheckLocation.named(area(Requests.text(request.city(), "city"))));
+        return answer(address, location, Optional.empty(), UnaryOperator.identity());
+    }
+
+    /** Empty if the request has none of the three. */
+    private static Optional<CheckLocation> location(
+            Optional<String> region, Optional<String> division, Optional<List<String>> near) {
+        if (near.isPresent()) {
+            return Optional.of(ConsumerLocations.near(near.get())
+                    .orElseThrow(() -> Requests.refuse(
+                            "DIVISION",
+                            "\"near\" takes 1 to " + Towns.CITIES_MAX
+                                    + " codes of prefectures, towns or regions, like CN-4405.")));
+        } else if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
+            throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
+        } else if (division.isEmpty()) {
+            return region.map(CheckLocation::named);
+        }
+        return Optional.of(
+                ConsumerLocations.ofDivision(division.get())
+                        .filter(named -> Areas.contains(region.orElse("*"), named.area()))
+                        .orElseThrow(
+                                () -> Requests.refuse(
+                                        "DIVISION",
+                                        "The division must be the code of a prefecture, county or town like CN-4405, in the region if one is sent.")));
+    }
+
+    private static String area(String city) {
+        return new TypedPlace("", city)
+                .area()
+                .filter(area -> !Countries.known(area))
+                .orElseGet(() -> region(city));
     }
 
     /** The region of a city, if all cities with this name are in one region. */
@@ -127,15 +187,11 @@ public class ItemsResource {
     }
 
     private Response answer(
-            ItemAddress address, Optional<String> region, Optional<String> language, UnaryOperator<Visit> tapping) {
-        address.refuseMalformedGtin();
-        if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
-            throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
-        }
+            ItemAddress address, CheckLocation location, Optional<String> language, UnaryOperator<Visit> tapping) {
         ProvableVerdict answer = scans.checkToProve(
                 address.namedGtin(),
                 address.serial(),
-                region,
+                location,
                 tapping.apply(Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
                         .withGuess(RegionSources.guess(http))));
         Verdict verdict = answer.verdict();

@@ -41,6 +41,9 @@ public record OwnableItemAnswer(
         @Schema(description = "The earliest day of purchase that a claim can name, like 2026-12-24")
         Optional<String> firstDay,
 
+        @Schema(description = "ISO 3166-1: where it was sold, or else is meant to be sold")
+        Optional<String> country,
+
         Optional<ItemOwner> owner,
         Optional<DisputeMark> dispute,
         @Schema(description = "Why no claim can succeed") Optional<OwnerRefusal> notClaimable,

@@ -44,7 +44,7 @@ public class OwnerClaimsResource {
             @Schema(description = "If no sale is recorded: where it was bought, as an ISO 3166-2 code")
             Optional<String> region,
 
-            @Schema(description = "With a region: a known city in it")
+            @Schema(description = "With a region: a known city in it, like Lyon or 汕头市")
             Optional<String> city,
 
             @Schema(description = "With a region: when it was bought, like 2026-12-24")

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportedPlace;
 import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
@@ -87,12 +87,10 @@ public class ReportingResource {
         address.refuseMalformedGtin();
         ReportKind kind = ReportKind.named(request.kind())
                 .orElseThrow(() -> Requests.refuse("KIND", "The kind is one of " + List.of(ReportKind.values()) + "."));
-        String region = request.region().orElse("");
-        Optional<String> place = new TypedPlace(region, "").certain();
-        if (!region.isBlank() && place.isEmpty()) {
-            throw Requests.refuse(
-                    "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region.");
-        }
+        ReportedPlace place = ReportedPlace.read(
+                        request.region().orElse(""), request.city().orElse(""))
+                .orElseThrow(() -> Requests.refuse(
+                        "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region."));
         long wait = rateLimits.report(ClientAddress.of(http));
         if (wait > 0) {
             throw new WebApplicationException(RestProblems.response(new Problem(
@@ -101,15 +99,11 @@ public class ReportingResource {
         String gtin = address.gtin();
         String serial = address.serial();
         Language language = request.language().flatMap(Languages::ofConsumer).orElse(Language.ENGLISH);
-        CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, place, language);
+        CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, place.location(), language);
         Reporting.Outcome outcome = reporting.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),
                 new ReportWords(
-                        kind,
-                        request.details().orElse(""),
-                        request.shop().orElse(""),
-                        place.orElse(""),
-                        request.city().orElse("")),
+                        kind, request.details().orElse(""), request.shop().orElse(""), place.region(), place.city()),
                 List.of(),
                 fixed.answered());
         if (outcome instanceof Reporting.NotReported not) {

@@ -53,6 +53,10 @@ public record VerdictAnswer(
         Optional<List<VerdictPart>> inside,
 
         Optional<VerdictSale> sale,
+
+        @Schema(description = "Only when the request names a place")
+        Optional<VerdictPlace> place,
+
         Optional<VerdictRecall> recall,
 
         @Schema(description = "The item's adopted serial; the code is then the one that it is bound to")
@@ -131,6 +135,9 @@ public record VerdictAnswer(
             @Schema(description = "Empty when it is not shown")
             String city,
 
+            @Schema(description = "Of a known city: its prefecture, county or town, like CN-4405")
+            Optional<String> division,
+
             @Schema(
                     description = "Who recorded it",
                     enumeration = {"brand", "partner"})
@@ -167,8 +174,30 @@ public record VerdictAnswer(
             @Schema(description = "Empty when it is not shown")
             String city,
 
+            @Schema(description = "Of a known city: its prefecture, county or town, like CN-4405")
+            Optional<String> division,
+
             @Schema(description = "ISO 3166-2") String region,
             @Schema(description = "ISO 3166-1") String country) {}
+
+    @Schema(description = "The consumer's place, compared with those of the item")
+    public record VerdictPlace(
+            @Schema(description = "ISO 3166-2, or a country")
+            String region,
+
+            @Schema(description = "The consumer's prefecture, county or town")
+            Optional<String> division,
+
+            @Schema(
+                    description =
+                            "The areas for which an unsold item was shipped, the nearest first; empty if the brand hides them")
+            List<String> destination,
+
+            @Schema(description = "Rounded to 10; left out within one city")
+            Optional<Long> kilometres,
+
+            @Schema(description = "The area from which they are measured: a destination, or the last recorded place")
+            Optional<String> from) {}
 
     @Schema(description = "The recall in force")
     public record VerdictRecall(

@@ -6,6 +6,7 @@ import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.detection.WatchingShipments;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -272,13 +273,7 @@ class AlertsIT {
     }
 
     private static void check(Batch batch, int index, String region, Visit visit) {
-        APPLICATION
-                .the(Verifying.class)
-                .check(
-                        Optional.empty(),
-                        batch.code(index),
-                        Optional.of(region).filter(named -> !named.isEmpty()),
-                        visit);
+        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
     }
 
     private static void pass(Duration time) {

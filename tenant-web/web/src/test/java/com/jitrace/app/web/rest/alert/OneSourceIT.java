@@ -12,6 +12,7 @@ import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -217,7 +218,7 @@ class OneSourceIT {
                 .check(
                         Optional.empty(),
                         tins.code(item),
-                        Optional.of(region),
+                        CheckLocation.named(region),
                         new Visit(address, "Mozilla/5.0 (" + address + ")", true));
     }
 

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.alert;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -26,7 +27,7 @@ final class Shoppers {
                     true);
             APPLICATION
                     .the(Verifying.class)
-                    .check(Optional.empty(), batch.code(index), Optional.empty(), phone.withGuess(guessed));
+                    .check(Optional.empty(), batch.code(index), CheckLocation.NONE, phone.withGuess(guessed));
         }
     }
 
@@ -36,10 +37,7 @@ final class Shoppers {
         return new Wording(
                 APPLICATION
                         .the(Verifying.class)
-                        .verifyToProve(
-                                Optional.empty(),
-                                batch.code(index),
-                                Optional.of(place).filter(typed -> !typed.isEmpty()))
+                        .verifyToProve(Optional.empty(), batch.code(index), CheckLocation.named(place))
                         .verdict(),
                 Texts.in(Language.ENGLISH));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.detection.WatchingShipments;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestTroubles;
@@ -241,7 +242,7 @@ class CasesIT {
     private static void check(Batch batch, int index, String region) {
         Visit phone = new Visit(
                 "2001:db9:" + Integer.toHexString(NUMBERS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
-        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), Optional.of(region), phone);
+        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), CheckLocation.named(region), phone);
     }
 
     /** The path of the open alert of this kind about the test's product. */

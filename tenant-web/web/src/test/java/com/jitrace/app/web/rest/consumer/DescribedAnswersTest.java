@@ -8,11 +8,13 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackReasons;
+import com.jitrace.app.consumer.verification.PlaceComparison;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -30,6 +32,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The records that describe the domain's JSON have its fields, no more and no fewer. */
@@ -107,7 +110,7 @@ class DescribedAnswersTest {
                 List.of(part),
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
                 Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
-                "",
+                new PlaceComparison(CheckLocation.named("CN-4403"), "CN-5105", true, Set.of("CN-4405"), false),
                 new Verdict.Standing("sold", "L-7", 3, 1, "2026-12", 2),
                 new Verdict.Record(7, NOW, NOW, List.of("recall")),
                 new ItemLabel(new LotDays(day, day, day), Optional.of(product), LocalDate.EPOCH),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.governance.customer.EndingLicences;
 import com.jitrace.app.governance.customer.OpenLicenceRequest;
 import com.jitrace.app.governance.customer.ReadingCustomers;
@@ -133,7 +134,11 @@ class LicencesIT {
         brand.admin.record("sales", batch.items(0, 4).in("FR-GES"));
         APPLICATION
                 .the(Verifying.class)
-                .check(Optional.empty(), batch.code(9), Optional.empty(), new Visit("127.0.0.1", "Mozilla/5.0", true));
+                .check(
+                        Optional.empty(),
+                        batch.code(9),
+                        CheckLocation.NONE,
+                        new Visit("127.0.0.1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
         YearMonth month = YearMonth.now(APPLICATION.clock());
 

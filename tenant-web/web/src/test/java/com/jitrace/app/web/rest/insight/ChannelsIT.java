@@ -8,6 +8,7 @@ import com.jitrace.app.channel.flow.ExportingChannels;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -207,11 +208,7 @@ class ChannelsIT {
     private static Verdict check(Batch batch, int index, String region, Visit visit) {
         return APPLICATION
                 .the(Verifying.class)
-                .check(
-                        Optional.empty(),
-                        batch.code(index),
-                        Optional.of(region).filter(named -> !named.isEmpty()),
-                        visit);
+                .check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
     }
 
     private static String party(TestPartner partner) {

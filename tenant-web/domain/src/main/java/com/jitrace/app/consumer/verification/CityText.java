@@ -1,0 +1,19 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Language;
+
+/** The text under which a consumer's city is recorded. Verifiers compare it as a text, and pages translate it. */
+public final class CityText {
+    private CityText() {}
+
+    /** The official name of the area's city, in Chinese for China; "" for a region or country, also if it is itself a city. */
+    public static String of(String area) {
+        String city = Divisions.city(area);
+        return Divisions.known(city)
+                ? Regions.shortName(city, Areas.country(city).equals("CN") ? Language.CHINESE : Language.ENGLISH)
+                : "";
+    }
+}
