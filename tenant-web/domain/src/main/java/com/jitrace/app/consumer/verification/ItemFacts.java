@@ -69,7 +69,7 @@ record ItemFacts(
 
     /** The same down to its division, if the city is a known one. */
     String lastPlace() {
-        return sale.map(Verdict.Sale::area).orElseGet(() -> Areas.fromChain(way.lastRegion()));
+        return sale.map(Verdict.Sale::area).orElseGet(() -> Areas.fromChain(way.lastPlace()));
     }
 
     /** Whether goods can reach this ISO 3166-2 region from the item's channel in ordinary ways: it is in the same country, or one of the brand's markets. */
