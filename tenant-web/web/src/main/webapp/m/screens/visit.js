@@ -28,7 +28,7 @@ const SESSION = { credentials: 'same-origin' };
 const CODES_MAX = 200;
 const PHOTO_PIXELS_MAX = 2048;
 
-const lookUp = (code, { region }) => ask('visits/scans?lang=' + language, { code, region }, SESSION).catch(unreachable);
+const lookUp = (code, { region, city }) => ask('visits/scans?lang=' + language, { code, region, city }, SESSION).catch(unreachable);
 
 const row = ({ code, found }) =>
   h(

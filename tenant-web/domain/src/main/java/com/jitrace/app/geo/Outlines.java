@@ -29,13 +29,13 @@ public final class Outlines {
         return country.matches("[A-Z]{2}") ? FILES.computeIfAbsent(country, Outlines::read) : List.of();
     }
 
-    /** The outline of an ISO 3166 country or region, or else the centre of the region's cities. */
+    /** The outline of an ISO 3166 country or region, or else the centre of the region's cities, or of a division. */
     public static Optional<Outline> find(String code) {
         return of(code.substring(0, Math.min(2, code.length()))).stream()
                 .filter(outline -> outline.code().equals(code))
                 .findFirst()
-                .or(() -> Regions.known(code)
-                        ? Cities.centre(code).map(point -> Outline.at(code, point))
+                .or(() -> Regions.known(code) || Divisions.known(code)
+                        ? Divisions.centre(code).map(point -> Outline.at(code, point))
                         : Optional.empty());
     }
 

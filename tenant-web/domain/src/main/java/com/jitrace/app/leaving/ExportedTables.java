@@ -49,7 +49,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
             sscc_serial unit_label brand_news warranty workshop service_entry
             brand_colour site site_staff console_zone passport_version passport_grant epcis_event epcis_anchor epcis_query
-            alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
+            alert_threshold item_check_city item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
 
     /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
     static final List<String> NAMES = Stream.of(

@@ -1,5 +1,10 @@
 package com.jitrace.app.channel.alert;
 
+import java.util.stream.Collectors;
+import java.util.Collection;
+import java.util.Optional;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Areas;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +29,8 @@ public record AlertFinding(
     /** A finding about a partner's goods as a whole counts the checks of this time, and a decision on it holds as long. */
     public static final Duration PARTNER_PERIOD = Duration.ofDays(90);
 
+    static final String TERRITORY = "territory";
+
     private static final Reason FEW_SOURCES = new Reason("few-sources", "");
 
     /**
@@ -44,18 +51,27 @@ public record AlertFinding(
 
     /**
      * @param times how often it happened: checks, attempts or reports
-     * @param places regions and countries, the most frequent first
+     * @param places cities, regions and countries, the most frequent first
      */
     public record Extent(int items, int times, List<String> places) {
         public Extent {
             places = places.stream().limit(PLACES_MAX).toList();
+        }
+
+        /** The places as ISO 3166 codes. */
+        public List<String> regions() {
+            return places.stream().map(Areas::region).distinct().toList();
+        }
+
+        public List<String> divisions() {
+            return places.stream().filter(Divisions::known).toList();
         }
     }
 
     /**
      * One sign; the key of its text is {@code alert.reason.<id>}.
      *
-     * @param argument a number, an ISO 3166-2 region, a name, or ""
+     * @param argument a number, areas separated by spaces, a name, or ""
      */
     public record Reason(String id, String argument) {
         public Reason(String id, long number) {
@@ -83,6 +99,36 @@ public record AlertFinding(
 
     public boolean isCorroborated() {
         return !reasons.contains(FEW_SOURCES);
+    }
+
+    /** The subject of a partner's goods in one city or region. */
+    public static String subjectOfRoute(String partner, String destination) {
+        return partner + " to " + destination;
+    }
+
+    /** The city or region, if that is its subject. */
+    public Optional<String> destination() {
+        String start = subjectOfRoute(partner, "");
+        return kind == AlertKind.DIVERSION && subject.startsWith(start)
+                ? Optional.of(subject.substring(start.length()))
+                : Optional.empty();
+    }
+
+    /** The same, with the areas in which its partner may sell. They would give away a partner that is withheld. */
+    public AlertFinding withTerritory(Collection<String> areas) {
+        if (areas.isEmpty() || areas.contains("*") || !isCorroborated()) {
+            return this;
+        }
+        Reason territory = new Reason(TERRITORY, areas.stream().sorted().collect(Collectors.joining(" ")));
+        return new AlertFinding(
+                kind, subject, strength, partner, goods, extent, Stream.concat(reasons.stream(), Stream.of(territory)).toList());
+    }
+
+    List<String> territory() {
+        return reasons.stream()
+                .filter(reason -> reason.id().equals(TERRITORY))
+                .flatMap(reason -> Stream.of(reason.argument().split(" ")))
+                .toList();
     }
 
     /** Whether it is about a partner's goods as a whole. */

@@ -10,7 +10,7 @@ public enum AlertKind {
     TAG(false),
     /** A receiving gate saw the code of a part that is in stock or built in. */
     PART_TWICE(true),
-    /** Items of a partner's lot, or of its lots together, are checked outside its territory. */
+    /** A partner's items are checked outside its territory: those in one destination, those of a lot, or those of its lots together. */
     DIVERSION(false),
     /** Most of the items that a partner recorded as sold are checked in other countries. */
     SALES_ABROAD(false),

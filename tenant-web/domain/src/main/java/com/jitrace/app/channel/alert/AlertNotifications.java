@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.organisation.notification.AlertRoute;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
@@ -84,9 +85,15 @@ class AlertNotifications implements Subscriber {
         String names = Stream.of(alert.partnerName(), alert.productName())
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.joining(" · "));
+        AlertFinding finding = alert.finding();
+        String subject = finding.kind() + " " + (names.isEmpty() ? "#" + alert.id() : names);
+        // a destination that is a whole region is named by its city with the most items
+        String argument = finding.destination()
+                .map(destination -> new AlertRoute(finding.territory(), finding.extent().places().getFirst()).appendTo(subject))
+                .orElse(subject);
         return new NewNotification(
                 kind,
-                alert.finding().kind() + " " + (names.isEmpty() ? "#" + alert.id() : names),
+                argument,
                 "/console/case.xhtml?id=" + alert.id());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
@@ -24,7 +25,7 @@ public record AlertWording(Alert alert, Texts text) {
                 extent.times(),
                 partner(),
                 places(),
-                extent.places().size(),
+                extent.regions().size(),
                 alert.finding().reasons().stream()
                         .findFirst()
                         .map(AlertFinding.Reason::argument)
@@ -42,7 +43,10 @@ public record AlertWording(Alert alert, Texts text) {
 
     /** Its text has the argument as a number or place in {0}, and as it was typed in {1}. */
     public String reason(AlertFinding.Reason reason) {
-        return text.say("alert.reason." + reason.id(), argument(reason.argument()), reason.argument());
+        Object argument = reason.id().equals(AlertFinding.TERRITORY)
+                ? names(alert.finding().territory())
+                : argument(reason.argument());
+        return text.say("alert.reason." + reason.id(), argument, reason.argument());
     }
 
     /** The product with its lot, or "". */
@@ -61,7 +65,10 @@ public record AlertWording(Alert alert, Texts text) {
 
     /** The first places by name, or "". */
     public String places() {
-        List<String> all = alert.finding().extent().places();
+        return names(alert.finding().extent().places());
+    }
+
+    private String names(List<String> all) {
         String named = all.stream()
                 .limit(NAMED_PLACES_MAX)
                 .map(region -> Regions.name(region, text.language()))
@@ -84,7 +91,7 @@ public record AlertWording(Alert alert, Texts text) {
         if (argument.matches("\\d{1,18}")) {
             return Long.parseLong(argument);
         }
-        return Areas.known(argument) ? Regions.name(argument, text.language()) : argument;
+        return Areas.known(argument) || Divisions.known(argument) ? Regions.name(argument, text.language()) : argument;
     }
 
     private String key(String part) {

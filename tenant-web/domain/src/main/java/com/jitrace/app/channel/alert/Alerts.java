@@ -90,6 +90,15 @@ public record Alerts(Session session) {
                 Alert.ENDED);
     }
 
+    /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
+    public static Sql accusedPartners(AlertKind kind, long since) {
+        return Sql.of(
+                "SELECT DISTINCT partner FROM alert WHERE kind = ? AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kind.name(),
+                since,
+                List.of(Alert.ENDED, "EXPLAINED"));
+    }
+
     /** @param account or "" for nobody */
     public void assign(long id, String account, long now) {
         Sql.of("UPDATE alert SET assignee = ?, changed_at = ? WHERE id = ?", account, now, id)
@@ -118,7 +127,7 @@ public record Alerts(Session session) {
     void store(AlertFinding finding, long now) {
         AlertFinding.Goods goods = finding.goods();
         Sql figures = Sql.of(
-                "strength = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, reasons = ?,"
+                "strength = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, areas = ?, reasons = ?,"
                         + " changed_at = ?",
                 finding.strength().rank(),
                 goods.productId(),
@@ -127,7 +136,8 @@ public record Alerts(Session session) {
                 goods.index(),
                 finding.extent().items(),
                 finding.extent().times(),
-                String.join(" ", finding.extent().places()),
+                String.join(" ", finding.extent().regions()),
+                finding.extent().divisions().isEmpty() ? "" : String.join(" ", finding.extent().places()),
                 finding.reasons().stream()
                         .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")),
@@ -173,7 +183,7 @@ public record Alerts(Session session) {
                         row.getString("lot"),
                         row.getString("ref"),
                         row.getInt("item_index")),
-                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("places"))),
+                extent(row),
                 words(row.getString("reasons")).stream()
                         .map(reason -> reason.split("=", 2))
                         .map(pair ->
@@ -189,6 +199,14 @@ public record Alerts(Session session) {
                 row.getLong("changed_at"),
                 row.getString("assignee"),
                 row.getString("decision"));
+    }
+
+    /** The previous release changes the places and leaves the areas, which are then out of date. */
+    private static AlertFinding.Extent extent(ResultSet row) throws SQLException {
+        List<String> regions = words(row.getString("places"));
+        AlertFinding.Extent exact =
+                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("areas")));
+        return exact.regions().equals(regions) ? exact : new AlertFinding.Extent(exact.items(), exact.times(), regions);
     }
 
     private static List<String> words(String text) {

@@ -85,7 +85,7 @@ public class RaisingAlerts {
             return !before.finding().equals(finding);
         } else if (before.decision().equals(Alert.ENDED) || isStronger(finding, before.finding())) {
             return true;
-        } else if (finding.isOfPartner()
+        } else if ((finding.isOfPartner() || finding.destination().isPresent())
                 && clock.millis() - before.changedAt() > AlertFinding.PARTNER_PERIOD.toMillis()) {
             return true;
         } else if (finding.kind().eachFindingCounts()) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import java.util.List;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.Concern;
@@ -34,7 +36,7 @@ final class AlertStretches {
                     FAR_REGISTRATION,
                     FAR_CHECK_REGISTRATION,
                     UNRELEASED_REGISTRATION -> item;
-            case DIVERSION -> sighted(Concern.OUTSIDE, finding.isOfPartner() ? ofPartner(alert) : ofLot(finding));
+            case DIVERSION -> sighted(Concern.OUTSIDE, diverted(alert));
             case SALES_ABROAD -> sighted(Concern.SOLD, ofPartner(alert).andIf(true, "abroad"));
             case LOST_GOODS_CHECKED ->
                 sighted(Concern.LOST, Sightings.among(GoodsMarks.lostItems(Long.parseLong(finding.subject()))));
@@ -75,6 +77,16 @@ final class AlertStretches {
         };
     }
 
+    private static Sql diverted(Alert alert) {
+        AlertFinding finding = alert.finding();
+        if (finding.destination().isEmpty()) {
+            return finding.isOfPartner() ? ofPartner(alert) : ofLot(finding);
+        }
+        boolean oneLot = !finding.goods().lot().isEmpty() || !finding.goods().ref().isEmpty();
+        return (oneLot ? ofLot(finding) : ofPartner(alert))
+                .andIf(true, "?", DestinationQueries.in(List.of(finding.destination().get())));
+    }
+
     private static Sql ofPartner(Alert alert) {
         return Sql.of(
                 "holder = ? AND epoch_day >= ?",
@@ -93,7 +105,7 @@ final class AlertStretches {
     private static Sql sighted(Concern concern, Sql goods) {
         return Sql.of(
                 "SELECT ref, item_index AS first_index, item_index AS last_index,"
-                        + " GROUP_CONCAT(DISTINCT CONCAT(place, IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
+                        + " GROUP_CONCAT(DISTINCT CONCAT(" + Sightings.AREA + ", IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
                         + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
                 concern.name(),
                 goods);

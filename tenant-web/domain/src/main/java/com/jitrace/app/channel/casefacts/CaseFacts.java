@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.casefacts;
 
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
@@ -69,19 +70,24 @@ public record CaseFacts(Session session, Alert alert, long now) {
 
     /** All checks of the alert's items, newest first. */
     public List<DayChecks> checks() {
-        return checks(
-                session,
-                Sql.of(
-                        "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
-                        stretches()));
+        return checks(session, stretches());
     }
 
     /** The same for any item. */
     public static List<DayChecks> checksOf(Session session, String ref, int index) {
-        return checks(session, Sql.of("item_check_day WHERE ref = ? AND item_index = ?", ref, index));
+        return checks(session, Sql.of("SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?", ref, index));
     }
 
-    private static List<DayChecks> checks(Session session, Sql rows) {
+    private static List<DayChecks> checks(Session session, Sql items) {
+        return DayChecks.withCities(checksByRegion(session, items), new CityCheckQueries(session).byDay(items, CHECK_ROWS_MAX))
+                .limit(CHECK_ROWS_MAX)
+                .toList();
+    }
+
+    private static List<DayChecks> checksByRegion(Session session, Sql items) {
+        Sql rows = Sql.of(
+                "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
+                items);
         return Sql.of(
                         "SELECT epoch_day, place, guessed, SUM(checks) AS total FROM ? GROUP BY epoch_day, place, guessed HAVING total > 0"
                                 + " ORDER BY epoch_day DESC, total DESC, place, guessed LIMIT ?",

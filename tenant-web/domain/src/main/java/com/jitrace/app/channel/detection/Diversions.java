@@ -1,5 +1,8 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.consumer.scananalysis.GoodsSighted;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
@@ -34,6 +37,20 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         }
     }
 
+    /** Judges the destination of a check within the partner's country. */
+    Optional<AlertFinding> ofDestination(GoodsSighted sighted) {
+        return destinations().routeOf(sighted).flatMap(this::ofRoute);
+    }
+
+    Optional<AlertFinding> ofRoute(DestinationQueries.Route route) {
+        return new DestinationDetector(destinations(), thresholds).judge(route).map(this::withTerritory);
+    }
+
+    DestinationQueries destinations() {
+        Duration time = Duration.ofMillis(now);
+        return new DestinationQueries(session, time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
+    }
+
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
     Optional<AlertFinding> afterCheckOf(Sightings.PartnerLot lot) {
         if (new Alerts(session)
@@ -50,35 +67,41 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     /** What holds now about the subject of an earlier finding. */
     Optional<AlertFinding> again(AlertFinding earlier) {
+        if (earlier.destination().isPresent()) {
+            return ofRoute(new DestinationQueries.Route(earlier.partner(), earlier.destination().get()));
+        }
         return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
     }
 
     Optional<AlertFinding> ofLot(Sightings.PartnerLot lot) {
         Sightings all = new Sightings(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
         return judge(
-                byShare(all, all.shares()).or(() -> byCountry(lot, all, all::shareIn)),
-                () -> byShare(all, all.sharesByVoices()).or(() -> byCountry(lot, all, all::shareByVoicesIn)),
+                byShare(lot.holder(), all, Sightings::shares).or(() -> byCountry(lot, all, all::shareIn)),
+                () -> byShare(lot.holder(), all, Sightings::sharesByVoices).or(() -> byCountry(lot, all, all::shareByVoicesIn)),
                 signs -> ofLot(lot, signs));
     }
 
     private static AlertFinding ofLot(Sightings.PartnerLot lot, Signs signs) {
-        Stream<AlertFinding.Reason> origin =
-                signs.outside().origin().map(region -> new AlertFinding.Reason("last-recorded", region)).stream();
         return SightingFindings.ofLot(
                 AlertKind.DIVERSION,
                 lot,
                 signs.strength(),
                 SightingFindings.extent(signs.outside()),
-                Stream.concat(signs.reasons().stream(), origin).toList());
+                signs.reasons());
     }
 
     /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
-    private static Optional<AlertFinding> judge(
+    private Optional<AlertFinding> judge(
             Optional<Signs> byItems, Supplier<Optional<Signs>> byVoices, Function<Signs, AlertFinding> finding) {
         return byItems.map(signs -> byVoices.get()
                 .filter(backed -> !backed.outside().areOfOneSource())
                 .map(finding)
+                .map(this::withTerritory)
                 .orElseGet(() -> finding.apply(signs).uncorroborated()));
+    }
+
+    private AlertFinding withTerritory(AlertFinding finding) {
+        return finding.withTerritory(TerritoryQueries.of(session, finding.partner()).present(finding.goods().productId(), now));
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
@@ -86,8 +109,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         Sightings all = withoutAlert(party);
         Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
         return judge(
-                byShare(all, all.shares()).filter(ofSeveralLots),
-                () -> byShare(all, all.sharesByVoices()).filter(ofSeveralLots),
+                byShare(party, all, Sightings::shares).filter(ofSeveralLots),
+                () -> byShare(party, all, Sightings::sharesByVoices).filter(ofSeveralLots),
                 signs -> ofPartner(AlertKind.DIVERSION, party, signs));
     }
 
@@ -119,7 +142,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                         .toList());
     }
 
-    private Optional<Signs> byShare(Sightings all, LotSightings shares) {
+    private Optional<Signs> byShare(String party, Sightings all, Function<Sightings, LotSightings> count) {
+        LotSightings shares = count.apply(all);
         Sightings outside = all.with(Concern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         boolean named = shares.isDiverted(thresholds);
@@ -136,6 +160,27 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         if (named || abroad) {
             return Optional.of(new Signs(outside.and("NOT guessed OR abroad"), false, reasons));
         }
+        return Optional.of(all)
+                .filter(some -> shares.isScattered(thresholds))
+                .flatMap(some -> scattered(party, some, count))
+                .or(() -> byGuesses(outside, shares));
+    }
+
+    /** Leaves out the destinations that have an alert of their own. */
+    private Optional<Signs> scattered(String party, Sightings all, Function<Sightings, LotSightings> count) {
+        List<String> alerted = standing(party).flatMap(finding -> finding.destination().stream()).toList();
+        Sightings rest = alerted.isEmpty() ? all : all.and("NOT (?)", DestinationQueries.in(alerted));
+        return Optional.of(count.apply(rest))
+                .filter(shares -> shares.isScattered(thresholds))
+                .map(shares -> new Signs(
+                        rest.with(Concern.OUTSIDE).and("NOT guessed"),
+                        true,
+                        List.of(
+                                new AlertFinding.Reason("share-outside", 100L * shares.namedOutside() / shares.named()),
+                                new AlertFinding.Reason("scattered", ""))));
+    }
+
+    private Optional<Signs> byGuesses(Sightings outside, LotSightings shares) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
                         outside.and("guessed"),
@@ -164,12 +209,20 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     private Sightings withoutAlert(String party) {
         Sightings rest = recent(party).with(Concern.NONE, Concern.OUTSIDE);
-        for (Alert alert : new Alerts(session).ofPartner(AlertKind.DIVERSION, party)) {
-            if (!alert.finding().isOfPartner() && !alert.decision().equals(Alert.ENDED)) {
-                rest = rest.and("NOT (?)", lotOf(alert.finding()).condition());
+        for (AlertFinding finding : standing(party).toList()) {
+            if (!finding.isOfPartner() && finding.destination().isEmpty()) {
+                rest = rest.and("NOT (?)", lotOf(finding).condition());
             }
         }
         return rest;
+    }
+
+    /** The partner's diversions that are open or were decided by a person. */
+    private Stream<AlertFinding> standing(String party) {
+        return new Alerts(session)
+                .ofPartner(AlertKind.DIVERSION, party).stream()
+                        .filter(alert -> !alert.decision().equals(Alert.ENDED))
+                        .map(Alert::finding);
     }
 
     private Sightings recent(String party) {

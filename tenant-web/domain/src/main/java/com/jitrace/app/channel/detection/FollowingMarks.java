@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.detection;
 
+import java.util.stream.Collectors;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
@@ -72,8 +73,14 @@ class FollowingMarks implements Subscriber {
         List<String> subjects = lots.stream()
                 .flatMap(lot -> Stream.of(lot.holder(), SightingFindings.subject(lot)))
                 .toList();
-        for (Alert alert : new Alerts(session)
-                .open(Sql.of("a.kind = ? AND a.subject IN (?)", AlertKind.DIVERSION.name(), subjects))) {
+        Set<String> holders = lots.stream().map(Sightings.PartnerLot::holder).collect(Collectors.toSet());
+        List<Alert> concerned = new Alerts(session)
+                .open(Sql.of("a.kind = ?", AlertKind.DIVERSION.name())).stream()
+                        .filter(alert -> alert.finding().destination().isPresent()
+                                ? holders.contains(alert.finding().partner())
+                                : subjects.contains(alert.finding().subject()))
+                        .toList();
+        for (Alert alert : concerned) {
             diversions
                     .again(alert.finding())
                     .ifPresentOrElse(

@@ -55,6 +55,12 @@ class SightedGoods implements Subscriber {
                 ? event.as(SightingConfirmed.class).sighting()
                 : event.as(GoodsSighted.class);
         return databases.of(organisation, session -> {
+            // first, so that the items of this alert do not count as scattered too
+            if (sighted.concern().equals(Concern.OUTSIDE.name())) {
+                new Diversions(session, Thresholds.of(session), event.happenedAt())
+                        .ofDestination(sighted)
+                        .ifPresent(finding -> raising.raise(session, finding));
+            }
             findings(session, sighted, event.happenedAt())
                     .filter(finding -> finding.extent().items() > 0)
                     .forEach(finding -> raising.raise(session, finding));
@@ -94,7 +100,7 @@ class SightedGoods implements Subscriber {
                                 sighted,
                                 ofBatch,
                                 extent,
-                                extent.places().size() < SPREAD_FROM_REGIONS));
+                                extent.regions().size() < SPREAD_FROM_REGIONS));
         };
     }
 

@@ -1,5 +1,11 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.consumer.scananalysis.DestinationShare;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.channel.alert.AlertFinding;
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.ScoreReplay;
@@ -43,21 +49,37 @@ public record ThresholdDryRun(
         long items = Sql.of(
                         "SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
                 .number(session);
-        Diversions diversions =
-                new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
-        long lots = new Sightings(session, Sql.of("epoch_day >= ?", today - DAYS))
-                .with(Concern.OUTSIDE).lots().stream()
-                        .filter(lot -> diversions.ofLot(lot).isPresent())
-                        .count();
         return new ThresholdDryRun(
                 items,
                 peaks.from(Level.NONE),
                 peaks.from(Level.ALERT),
                 peaks.from(Level.AMBER),
                 peaks.from(Level.RED),
-                lots,
+                divertedLots(session, thresholds, today),
                 peaks.pointsReachedByAtMost(items / 100),
                 peaks.highest());
+    }
+
+    /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
+    private static long divertedLots(Session session, Thresholds thresholds, long today) {
+        Diversions present = new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
+        Set<Sightings.PartnerLot> lots = new Sightings(session, Sql.of("epoch_day >= ?", today - DAYS))
+                .with(Concern.OUTSIDE).lots().stream()
+                        .filter(lot -> present.ofLot(lot).isPresent())
+                        .collect(Collectors.toCollection(HashSet::new));
+        int itemsMin = DestinationShare.itemsMin(thresholds);
+        DestinationQueries year = new DestinationQueries(session, today - DAYS, today);
+        Set<DestinationQueries.Route> routes = new HashSet<>(year.routesOfLots(itemsMin));
+        routes.removeIf(route -> present.ofRoute(route).isEmpty());
+        long period = AlertFinding.PARTNER_PERIOD.toDays();
+        for (long last = today; last > today - DAYS; last -= period) {
+            Diversions then = new Diversions(session, thresholds, Duration.ofDays(last).toMillis());
+            then.destinations().routes(itemsMin).stream()
+                    .filter(route -> then.ofRoute(route).isPresent())
+                    .forEach(routes::add);
+        }
+        routes.forEach(route -> lots.addAll(year.onRoute(year.ofPartner(route.holder()), route).lots()));
+        return lots.size();
     }
 
     /** Sums peaks up in constant memory. */

@@ -1,5 +1,15 @@
 package com.jitrace.app.channel.flow;
 
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Areas;
+import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
+import java.time.Duration;
+import java.util.Set;
+import java.util.HashMap;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -19,8 +29,11 @@ import org.hibernate.Session;
  *
  * @param today days since 1970, UTC
  */
-record ChannelQueries(Session session, ChannelFilter filter, long today) {
+public record ChannelQueries(Session session, ChannelFilter filter, long today) {
     private static final int TOP_PLACES_MAX = 3;
+    private static final int RANKED_FROM_ITEMS_ABROAD = 2;
+    private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
+    private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
 
     /** The items outside a territory, those of them with a named place, and how many count when each source has one voice. */
@@ -34,9 +47,30 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
         }
     }
 
-    List<PlaceSum> places() {
-        Map<String, OutsideItems> outside = outside("place");
-        Map<String, CheckCounts> checks = checks("place");
+    /** By region, the one with the most checks first. */
+    public List<PlaceSum> places() {
+        return sums(checks("place"), outside(BY_REGION, "place"));
+    }
+
+    /** The same by city. */
+    public List<PlaceSum> cities() {
+        Map<String, CheckCounts> checks = new HashMap<>(checks(filter.partner().isEmpty() ? "place" : Sightings.AREA));
+        if (filter.partner().isEmpty()) {
+            new CityCheckQueries(session)
+                    .byCity(ofFilter())
+                    .forEach((city, count) -> checks.put(city, new CheckCounts(count, count, 0)));
+        }
+        return sums(ofCities(checks, CheckCounts::plus), ofCities(outside(BY_CITY, Sightings.AREA), OutsideItems::plus));
+    }
+
+    /** Adds counties to their cities, and leaves out the regions that are no city. */
+    private static <T> Map<String, T> ofCities(Map<String, T> byArea, BinaryOperator<T> plus) {
+        return byArea.entrySet().stream()
+                .filter(sum -> Divisions.isCity(Divisions.city(sum.getKey())))
+                .collect(Collectors.toMap(sum -> Divisions.city(sum.getKey()), Map.Entry::getValue, plus));
+    }
+
+    private static List<PlaceSum> sums(Map<String, CheckCounts> checks, Map<String, OutsideItems> outside) {
         return Stream.concat(checks.keySet().stream(), outside.keySet().stream())
                 .distinct()
                 .map(place -> new PlaceSum(
@@ -49,7 +83,7 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
     }
 
     List<DaySum> days() {
-        Map<String, OutsideItems> outside = outside("epoch_day");
+        Map<String, OutsideItems> outside = outside(BY_REGION, "epoch_day");
         Map<String, CheckCounts> checks = checks("epoch_day");
         return LongStream.rangeClosed(firstDay(), today)
                 .mapToObj(day -> new DaySum(
@@ -60,7 +94,15 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
     }
 
     List<GoodsFlow> flows() {
-        return mostFirst(outside("CONCAT(origin, ' ', place)"))
+        return flows(outside(BY_REGION, "CONCAT(origin, ' ', place)"));
+    }
+
+    List<GoodsFlow> cityFlows() {
+        return flows(outside(BY_CITY, "CONCAT(" + Sightings.ORIGIN_AREA + ", ' ', " + Sightings.AREA + ")"));
+    }
+
+    private static List<GoodsFlow> flows(Map<String, OutsideItems> byEnds) {
+        return mostFirst(byEnds)
                 .map(sum -> {
                     String[] ends = sum.getKey().split(" ", -1);
                     return new GoodsFlow(ends[0], ends[1], sum.getValue());
@@ -68,9 +110,16 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                 .toList();
     }
 
-    /** A ranking accuses, so it counts voices, and leaves out the partners that only one source speaks against. */
-    List<PartnerRank> partners() {
-        Map<String, Voices> voices = voices("holder", " HAVING NOT " + Sightings.OF_ONE_SOURCE);
+    /**
+     * A ranking accuses, so it counts voices, and leaves out the partners that only one source speaks against. Presents leave each city, so goods
+     * within the country put a partner into it only when they have raised an alert.
+     */
+    public List<PartnerRank> partners() {
+        List<String> accused = Alerts.accusedPartners(AlertKind.DIVERSION, Duration.ofDays(firstDay()).toMillis()).texts(session);
+        Map<String, Voices> voices = voices(
+                "holder",
+                ofFilter(),
+                Sql.of("NOT " + Sightings.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))", RANKED_FROM_ITEMS_ABROAD, accused));
         Map<String, OutsideItems> outside = counted(voices);
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
@@ -78,9 +127,7 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         outside.keySet(),
                         ofPeriodAndProduct())
                 .sums(session);
-        Map<String, List<String>> places = mostFirst(counted(voices("CONCAT(holder, ' ', place)", "")))
-                .map(sum -> List.of(sum.getKey().split(" ", -1)))
-                .collect(Collectors.groupingBy(List::getFirst, Collectors.mapping(List::getLast, Collectors.toList())));
+        Map<String, Map<String, OutsideItems>> areas = areasOf(outside.keySet());
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
                 .sums(session);
         Map<String, String> names = byKey(
@@ -94,15 +141,33 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
                         placed.getOrDefault(sum.getKey(), 0L)
                                 - Objects.requireNonNull(voices.get(sum.getKey()))
                                         .repeatedItems(),
-                        places.getOrDefault(sum.getKey(), List.of()).stream()
-                                .limit(TOP_PLACES_MAX)
-                                .toList(),
+                        top(areas.getOrDefault(sum.getKey(), Map.of()), Areas::region),
+                        top(areas.getOrDefault(sum.getKey(), Map.of()), area -> area),
                         alerts.getOrDefault(sum.getKey(), 0L)))
                 .toList();
     }
 
+    /** For each of these partners, its items by the city or region outside its territory. */
+    private Map<String, Map<String, OutsideItems>> areasOf(Set<String> partners) {
+        Map<String, Map<String, OutsideItems>> areas = new HashMap<>();
+        voices("CONCAT(holder, ' ', " + Sightings.AREA + ")", ofFilter().andIf(true, "holder IN (?)", partners), Sql.of("TRUE"))
+                .forEach((key, voices) -> {
+                    String[] parts = key.split(" ", -1);
+                    areas.computeIfAbsent(parts[0], party -> new HashMap<>()).put(parts[1], voices.counted());
+                });
+        return areas;
+    }
+
+    private static List<String> top(Map<String, OutsideItems> byArea, UnaryOperator<String> place) {
+        return mostFirst(byArea.entrySet().stream()
+                        .collect(Collectors.toMap(sum -> place.apply(sum.getKey()), Map.Entry::getValue, OutsideItems::plus)))
+                .limit(TOP_PLACES_MAX)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     OutsideItems allOutside() {
-        return outside("concern").values().stream().findFirst().orElse(OutsideItems.NONE);
+        return outside(BY_REGION, "concern").values().stream().findFirst().orElse(OutsideItems.NONE);
     }
 
     /** The sums by day know no partner. A partner's checks are its sightings: one for each unsold item and place. */
@@ -119,26 +184,26 @@ record ChannelQueries(Session session, ChannelFilter filter, long today) {
         return byKey(query, row -> new CheckCounts(row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 
-    private Map<String, OutsideItems> outside(String key) {
+    private Map<String, OutsideItems> outside(String index, String key) {
         return byKey(
                 Sql.of(
                         "SELECT " + key
                                 + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
-                                + " FROM item_sighting FORCE INDEX (item_sighting_concern) WHERE concern = ? AND ? GROUP BY 1",
+                                + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1",
                         Concern.OUTSIDE.name(),
                         ofFilter()),
                 row -> new OutsideItems(row.getLong(2), row.getLong(2) - row.getLong(3)));
     }
 
-    private Map<String, Voices> voices(String key, String having) {
+    private Map<String, Voices> voices(String key, Sql condition, Sql having) {
         return byKey(
                 Sql.of(
                         "SELECT " + key + ", " + Sightings.VOICES
                                 + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
-                                + " FROM item_sighting FORCE INDEX (item_sighting_source) WHERE concern = ? AND ? GROUP BY 1"
-                                + having,
+                                + " FROM " + BY_CITY + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
                         Concern.OUTSIDE.name(),
-                        ofFilter()),
+                        condition,
+                        having),
                 row -> new Voices(row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 

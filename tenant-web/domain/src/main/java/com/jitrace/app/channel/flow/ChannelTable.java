@@ -5,12 +5,14 @@ import java.util.Locale;
 /** The tables of the page Channels. */
 public enum ChannelTable {
     PLACES,
+    CITIES,
     FLOWS,
+    CITY_FLOWS,
     PARTNERS,
     DAYS;
 
     /** Its name in addresses and in the keys of texts. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

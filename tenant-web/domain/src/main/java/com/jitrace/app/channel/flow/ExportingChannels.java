@@ -38,7 +38,9 @@ public class ExportingChannels {
     private static String columns(ChannelTable table) {
         return switch (table) {
             case PLACES -> "place code checks named guessed outside outside-guessed";
+            case CITIES -> "city city-code checks named guessed outside outside-guessed";
             case FLOWS -> "from from-code to to-code outside outside-guessed";
+            case CITY_FLOWS -> "origin origin-code to to-code outside outside-guessed";
             case PARTNERS -> "partner outside outside-guessed placed percent top-places alerts";
             case DAYS -> "day checks named guessed outside outside-guessed";
         };
@@ -46,11 +48,11 @@ public class ExportingChannels {
 
     private Stream<String> lines(ChannelTable table, ChannelFilter filter, Texts texts) {
         return switch (table) {
-            case PLACES ->
-                channels.places(filter).stream()
+            case PLACES, CITIES ->
+                (table == ChannelTable.PLACES ? channels.places(filter) : channels.cities(filter)).stream()
                         .map(sum -> line(List.of(place(sum.place(), texts), sum.place()), sum.checks(), sum.outside()));
-            case FLOWS ->
-                channels.flows(filter).stream()
+            case FLOWS, CITY_FLOWS ->
+                (table == ChannelTable.FLOWS ? channels.flows(filter) : channels.cityFlows(filter)).stream()
                         .map(flow -> line(
                                 place(flow.from(), texts),
                                 flow.from(),
@@ -66,7 +68,7 @@ public class ExportingChannels {
                                 rank.outside().guessed(),
                                 rank.placedItems(),
                                 rank.percent(),
-                                rank.topPlaces().stream()
+                                rank.topAreas().stream()
                                         .map(code -> place(code, texts))
                                         .collect(Collectors.joining("; ")),
                                 rank.openAlerts()));

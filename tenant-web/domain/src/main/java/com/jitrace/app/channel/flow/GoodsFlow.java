@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.flow;
 
 /**
- * Items that were last recorded in one ISO 3166-2 region and then checked in another, outside their partner's territory.
+ * Items that belong to a partner's region or city, and were checked in another one outside its territory.
  *
- * @param from "" if the record names no region
+ * @param from "" if the record names no place
  */
 public record GoodsFlow(String from, String to, OutsideItems outside) {}

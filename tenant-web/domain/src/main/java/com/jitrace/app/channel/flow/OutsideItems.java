@@ -7,4 +7,8 @@ package com.jitrace.app.channel.flow;
  */
 public record OutsideItems(long items, long guessed) {
     public static final OutsideItems NONE = new OutsideItems(0, 0);
+
+    OutsideItems plus(OutsideItems more) {
+        return new OutsideItems(items + more.items, guessed + more.guessed);
+    }
 }

@@ -17,13 +17,13 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class ReadingChannels {
-    private static final int CHOICES_MAX = 500;
+    private static final int CHOICES_MAX = 10_000;
 
     /** A product or partner that has checks. */
     public record Subject(String id, String name) {}
 
     /** What a filter can be set to. */
-    public record Choices(List<Subject> products, List<Subject> partners, List<String> countries) {}
+    public record Choices(List<Subject> products, List<Subject> partners, List<String> places) {}
 
     private final Databases databases;
     private final CurrentUser user;
@@ -41,12 +41,22 @@ public class ReadingChannels {
         return read(filter, ChannelQueries::places);
     }
 
-    /** The flow with the most items first. */
+    /** The same for the checks whose city is known. */
+    public List<PlaceSum> cities(ChannelFilter filter) {
+        return read(filter, ChannelQueries::cities);
+    }
+
+    /** Like {@link #flows}, with a city at each end where it is known. */
+    public List<GoodsFlow> cityFlows(ChannelFilter filter) {
+        return read(filter, ChannelQueries::cityFlows);
+    }
+
+    /** Between regions, the flow with the most items first. */
     public List<GoodsFlow> flows(ChannelFilter filter) {
         return read(filter, ChannelQueries::flows);
     }
 
-    /** The partners with items outside their territory, the one with most first. */
+    /** The partners that are suspected of diversion, the one with most items outside its territory first. */
     public List<PartnerRank> partners(ChannelFilter filter) {
         return read(filter, ChannelQueries::partners);
     }
@@ -80,8 +90,6 @@ public class ReadingChannels {
                                 filter.partner()),
                         Sql.of("SELECT DISTINCT place FROM check_day").texts(session).stream()
                                 .filter(place -> !place.isEmpty())
-                                .map(place -> place.substring(0, 2))
-                                .distinct()
                                 .toList()));
     }
 

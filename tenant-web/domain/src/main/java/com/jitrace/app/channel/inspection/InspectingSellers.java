@@ -14,7 +14,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
@@ -59,15 +59,18 @@ public class InspectingSellers {
         this.raising = raising;
     }
 
-    /** @param place a region or country, or "" */
-    public ShelfItem lookUp(String scanned, String place) {
+    /**
+     * @param place a region or country, or ""
+     * @param city or ""
+     */
+    public ShelfItem lookUp(String scanned, String place, String city) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
                 .filter(code -> unitOfWork
                         .inOwnDatabase(session ->
                                 codeLookup.locate(session, unitOfWork.user().organisation(), code))
                         .isPresent())
-                .map(code -> known(scanned, verifying.look(code.value()), Areas.fromChain(place)))
+                .map(code -> known(scanned, verifying.look(code.value()), SellerVisit.area(place, city)))
                 .orElseGet(() ->
                         new ShelfItem(scanned, ShelfItem.Sign.NOT_ISSUED, "", Optional.empty(), Optional.empty()));
     }
@@ -93,7 +96,7 @@ public class InspectingSellers {
         // a link and its typed code are one item
         Map<Object, ShelfItem> shelf = new LinkedHashMap<>();
         for (String code : visit.codes()) {
-            ShelfItem one = lookUp(code, visit.place());
+            ShelfItem one = lookUp(code, visit.place(), visit.city());
             shelf.putIfAbsent(one.line().<Object>map(ItemLine::items).orElse(code), one);
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
@@ -136,13 +139,15 @@ public class InspectingSellers {
                 products.size() == 1
                         ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
                         : AlertFinding.Goods.MIXED,
-                new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.place())),
+                new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.area())),
                 reasons(visit, shelf));
     }
 
     private List<AlertFinding.Reason> reasons(SellerVisit visit, List<ShelfItem> shelf) {
+        // a known city is named as the alert's place, in the reader's language
+        String city = Divisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
-                new AlertFinding.Reason("seller", visit.seller() + (visit.city().isEmpty() ? "" : ", " + visit.city())),
+                new AlertFinding.Reason("seller", visit.seller() + (city.isEmpty() ? "" : ", " + city)),
                 new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
         shelf.stream()
                 .collect(Collectors.groupingBy(ShelfItem::sign, TreeMap::new, Collectors.counting()))

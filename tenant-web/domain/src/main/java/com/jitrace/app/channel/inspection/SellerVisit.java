@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.inspection;
 
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.geo.Areas;
 import java.util.List;
@@ -28,6 +29,15 @@ public record SellerVisit(boolean bought, String seller, String place, String ci
                 .distinct()
                 .toList();
         words = words.strip();
+    }
+
+    /** The city or county if it is known, else the place. */
+    String area() {
+        return area(place, city);
+    }
+
+    static String area(String place, String city) {
+        return Divisions.of(Areas.fromChain(place), city).orElse(Areas.fromChain(place));
     }
 
     /** The key of the text that says what to correct. */

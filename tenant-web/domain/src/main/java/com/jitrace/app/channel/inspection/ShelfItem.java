@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.inspection;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.State;
@@ -33,7 +34,7 @@ public record ShelfItem(
         ENDED_PARTNER
     }
 
-    /** @param place a region or country */
+    /** @param place any area, or "" */
     static Sign sign(Verdict verdict, CheckedItem item, String place) {
         if (verdict.state() == State.RECALLED) {
             return Sign.RECALLED;
@@ -46,7 +47,7 @@ public record ShelfItem(
         } else if (item.stage().equals(ItemState.CONSUMED)) {
             return Sign.PART;
         }
-        return switch (item.concern(place)) {
+        return switch (item.concern(CheckLocation.named(place))) {
             case NONE -> verdict.label().isExpired() ? Sign.EXPIRED : Sign.FITS;
             case LOST, MISSING -> Sign.LOST;
             case NOT_RELEASED, CANCELLED -> Sign.NOT_FOR_SALE;

@@ -31,7 +31,7 @@ record StoredQuestions(Session session) {
                 .execute(session);
         for (ItemLine line : goods.lines()) {
             Sql.of(
-                            "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places) VALUES (?)"
+                            "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places, areas) VALUES (?)"
                                     + " ON DUPLICATE KEY UPDATE ref = ref",
                             List.of(
                                     question.id(),
@@ -41,7 +41,8 @@ record StoredQuestions(Session session) {
                                     line.caseNumber(),
                                     line.palletNumber(),
                                     line.shipment().at(),
-                                    CheckPlace.write(line.places())))
+                                    CheckPlace.write(CheckPlace.regions(line.places())),
+CheckPlace.write(line.places())))
                     .execute(session);
         }
     }
@@ -84,7 +85,7 @@ record StoredQuestions(Session session) {
 
     private List<ItemLine> lines(String id) {
         return Sql.of(
-                        "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, places FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
+                        "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
                         id)
                 .list(
                         session,

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.CheckLocation;
 import java.time.LocalDate;
 import java.time.YearMonth;
 
@@ -8,8 +9,15 @@ import java.time.YearMonth;
  *
  * @param epochDay days since 1970, UTC
  * @param guessedRegion ISO 3166-2 region from the address, or ""; it never enters the score
+ * @param location the place in the region of the addition. Only that region is scored, so that two cities of a province make no item look copied.
  */
-public record Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source) {
+public record Check(
+        CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source, CheckLocation location) {
+
+    /** A check of which no more than the region is known. */
+    public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source) {
+        this(item, epochDay, addition, guessedRegion, source, CheckLocation.named(addition.region()));
+    }
 
     String month() {
         return YearMonth.from(LocalDate.ofEpochDay(epochDay)).toString();

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -27,6 +29,7 @@ final class CheckRows {
 
     private final Session session;
     private final List<List<?>> itemDays = new ArrayList<>();
+    private final List<List<?>> itemCities = new ArrayList<>();
     private final List<List<?>> items = new ArrayList<>();
     private final List<List<?>> days = new ArrayList<>();
     private final List<List<?>> sightings = new ArrayList<>();
@@ -74,6 +77,7 @@ final class CheckRows {
         }
         CheckedItem item = check.item();
         addToItemDay(check, place, 1, 0, 0);
+        addToItemCity(check);
         items.add(List.of(
                 item.ref(), item.index(), item.stage(), place.guessed() ? "" : place.region(), 1, check.month()));
         days.add(List.of(check.epochDay(), item.productId(), place.region(), 1, place.guessed() ? 1 : 0));
@@ -141,6 +145,23 @@ final class CheckRows {
                 checks * inOtherMonth(check)));
     }
 
+    private void addToItemCity(Check check) {
+        CheckedItem item = check.item();
+        String city = divisionOnly(Divisions.city(check.location().area()));
+        if (!city.isEmpty()) {
+            itemCities.add(List.of(
+                    item.ref(),
+                    item.index(),
+                    check.epochDay(),
+                    city,
+                    check.addition().region(),
+                    item.productId(),
+                    1,
+                    check.location().located() ? 1 : 0,
+                    inOtherMonth(check)));
+        }
+    }
+
     void flush() {
         String more = "checks = checks + VALUES(checks)";
         write(
@@ -149,15 +170,24 @@ final class CheckRows {
                 more
                         + ", wrong_inner_codes = wrong_inner_codes + VALUES(wrong_inner_codes), second_claims = second_claims + VALUES(second_claims)"
                         + ", in_other_month = in_other_month + VALUES(in_other_month)");
+        write(
+                itemCities,
+                "item_check_city (ref, item_index, epoch_day, division, place, product_id, checks, located, in_other_month)",
+                more + ", located = located + VALUES(located), in_other_month = in_other_month + VALUES(in_other_month)");
         write(items, "item_check (ref, item_index, stage, region, checks, first_month)", more);
         write(
                 days,
                 "check_day (epoch_day, product_id, place, checks, guessed)",
                 more + ", guessed = guessed + VALUES(guessed)");
+        // an item has one row for a region, which keeps its first city unless that was only a position next to the territory
+        String clearer = "(division = '' OR neighbour > VALUES(neighbour))";
         write(
                 sightings,
-                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad, source_hash)",
-                "second_source_hash = IF(second_source_hash = 0 AND source_hash <> VALUES(source_hash), VALUES(source_hash), second_source_hash)");
+                "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad, source_hash,"
+ + " division, origin_division, located, neighbour)",
+                "second_source_hash = IF(second_source_hash = 0 AND source_hash <> VALUES(source_hash), VALUES(source_hash), second_source_hash)"
+ + ", located = IF(" + clearer + ", VALUES(located), located), division = IF(" + clearer + ", VALUES(division), division)"
+ + ", neighbour = LEAST(neighbour, VALUES(neighbour))");
     }
 
     private void write(List<List<?>> rows, String into, String ifPresent) {
@@ -167,13 +197,18 @@ final class CheckRows {
 
     private Optional<GoodsSighted> sight(Check check, int sourceHash, Place place) {
         CheckedItem item = check.item();
-        Concern concern = item.concern(place.region());
-        boolean abroad = item.way().isAbroad(place.region());
+        CheckLocation location = place.guessed() ? CheckLocation.named(place.region()) : check.location();
+        Concern concern = item.concern(location);
+        ItemWay.Fit fit = item.way().fit(location);
+        // a position near a border can lie on either side of it
+        boolean abroad = item.way().isAbroad(place.region()) && (!location.located() || fit == ItemWay.Fit.OUTSIDE);
         boolean fits = concern == Concern.NONE || (concern == Concern.SOLD && !abroad);
         if (fits && place.region().isEmpty()) {
             return Optional.empty();
         }
         String holder = item.way().holder();
+        String origin = item.way().origin();
+        String division = division(item.way(), location);
         sightings.add(List.of(
                 item.ref(),
                 item.index(),
@@ -183,10 +218,14 @@ final class CheckRows {
                 concern.name(),
                 item.productId(),
                 item.lot(),
-                Areas.fromChain(item.way().lastRegion()),
+                Areas.fromChain(Areas.region(origin)),
                 check.epochDay(),
                 abroad,
-                sourceHash));
+                sourceHash,
+                division,
+                divisionOnly(Divisions.city(origin)),
+                location.located(),
+                fit == ItemWay.Fit.NEIGHBOUR));
         return fits
                 ? Optional.empty()
                 : Optional.of(new GoodsSighted(
@@ -197,12 +236,24 @@ final class CheckRows {
                         item.lot(),
                         holder,
                         place.region(),
+                        division,
                         place.guessed()));
+    }
+
+    /** The city, or the county if the territory has other counties of that city. */
+    private static String division(ItemWay way, CheckLocation location) {
+        String city = Divisions.city(location.area());
+        boolean otherCounty = Divisions.isCounty(location.area()) && way.covers(city) && !way.covers(location.area());
+        return divisionOnly(otherCounty ? location.area() : city);
+    }
+
+    private static String divisionOnly(String area) {
+        return Divisions.known(area) ? area : "";
     }
 
     /** Deletes some of the rows that are past their term; the sums without days stay. */
     static void forgetOld(Session session, long today) {
-        for (String table : List.of("item_check_day", "item_sighting")) {
+        for (String table : List.of("item_check_day", "item_check_city", "item_sighting")) {
             Sql.of("DELETE FROM " + table + " WHERE epoch_day < ? LIMIT ?", today - KEPT_DAYS, FORGOTTEN_ROWS_MAX)
                     .execute(session);
         }

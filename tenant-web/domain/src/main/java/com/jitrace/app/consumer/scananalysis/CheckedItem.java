@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 
@@ -33,8 +34,7 @@ public record CheckedItem(
         return way.mark().isLoss() || (!withOwner && !stage.isEmpty());
     }
 
-    /** @param place a region or country, or "" */
-    public Concern concern(String place) {
+    public Concern concern(CheckLocation location) {
         if (way.mark().isLoss()) {
             return Concern.LOST;
         } else if (stage.equals(ItemState.SOLD)) {
@@ -48,6 +48,6 @@ public record CheckedItem(
         } else if (way.partnerEnded()) {
             return Concern.ENDED_PARTNER;
         }
-        return !place.isEmpty() && way.isOutside(place) ? Concern.OUTSIDE : Concern.NONE;
+        return location.isEmpty() || way.fit(location) == ItemWay.Fit.INSIDE ? Concern.NONE : Concern.OUTSIDE;
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.scananalysis;
 /** What does not fit about a check of an item. */
 public enum Concern {
     NONE,
-    /** The place is neither where the item was last recorded nor in the territory of the partner that has it. */
+    /** The place is not in the territory of the partner that has the item. */
     OUTSIDE,
     /** A receiver has reported the item missing. */
     MISSING,

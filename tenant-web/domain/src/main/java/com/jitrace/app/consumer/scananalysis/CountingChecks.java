@@ -43,22 +43,13 @@ public class CountingChecks implements BackgroundWorker {
         this.devices = new Devices(random);
     }
 
-    /**
-     * Counts a visit, if it is a check by a person.
-     *
-     * @param region the ISO 3166-2 region that the consumer chose, or ""
-     */
-    public void count(CheckedItem item, Visit visit, String region) {
-        if (visit.person()) {
-            long day = today();
-            devices.visit(day, item.name(), visit, known(region))
-                    .ifPresent(addition -> offer(item, day, addition, visit));
-        }
-    }
-
     /** Counts a visit, if it is a check by a person. */
     public void count(CheckedItem item, Visit visit, CheckLocation location) {
-        count(item, visit, location.region());
+        if (visit.person()) {
+            long day = today();
+            devices.visit(day, item.name(), visit, known(location.region()))
+                    .ifPresent(addition -> offer(item, day, addition, visit, location));
+        }
     }
 
     /** Counts a typed hidden code that suggests a copy, once a day for each device. */
@@ -66,12 +57,14 @@ public class CountingChecks implements BackgroundWorker {
         long day = today();
         if (visit.person()
                 && devices.visit(day, item.name() + " " + typed, visit, "").isPresent()) {
-            offer(item, day, typed, visit);
+            offer(item, day, typed, visit, CheckLocation.NONE);
         }
     }
 
-    private void offer(CheckedItem item, long day, Addition addition, Visit visit) {
-        if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion()), visit.source()))) {
+    private void offer(CheckedItem item, long day, Addition addition, Visit visit, CheckLocation location) {
+        // the addition has no region if its network has named another one today
+        CheckLocation counted = addition.region().isEmpty() ? CheckLocation.NONE : location;
+        if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion()), visit.source(), counted))) {
             LOG.log(
                     Level.WARNING,
                     "a code check was answered but not counted: the write queue is full ({0} checks)",

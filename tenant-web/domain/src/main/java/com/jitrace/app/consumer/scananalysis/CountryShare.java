@@ -32,22 +32,11 @@ public record CountryShare(String country, int items, int checked) {
         return items > thresholds.divertedItems()
                 && 2 * percent() >= thresholds.divertedPercent()
                 && items > 2 * usual * checked
-                && chanceOfSoMany(usual) < CHANCE_MAX;
+                && Binomial.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
     }
 
     /** Whether that is clearly more than half. */
     public boolean isMost() {
         return items >= MOST_FROM_ITEMS && LotSightings.leastPercent(items, checked, MOST_MARGIN) > 50;
-    }
-
-    /** The upper tail of the binomial distribution, by logarithms so that large lots do not underflow. */
-    private double chanceOfSoMany(double share) {
-        double logChance = checked * Math.log1p(-share);
-        double tail = 0;
-        for (int count = 1; count <= checked; count++) {
-            logChance += Math.log((checked - count + 1.0) / count * share / (1 - share));
-            tail += count >= items ? Math.exp(logChance) : 0;
-        }
-        return tail;
     }
 }

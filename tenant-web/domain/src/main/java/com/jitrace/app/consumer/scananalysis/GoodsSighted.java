@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import java.util.Objects;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /**
@@ -8,6 +9,7 @@ import com.jitrace.app.organisation.event.DomainEvent;
  * @param concern the name of a {@link Concern}
  * @param holder the party that has the item according to the record
  * @param place a region or country, or ""
+ * @param division the city or county in that region, or ""
  * @param guessed whether the place comes from the address
  */
 public record GoodsSighted(
@@ -18,12 +20,18 @@ public record GoodsSighted(
         String lot,
         String holder,
         String place,
+        String division,
         boolean guessed)
         implements DomainEvent {
     public static final String TYPE = "check.goods-sighted";
 
     /** Programs that read {@link #TYPE} expect unsold goods. */
     public static final String OF_SOLD_TYPE = "private.sale-sighted";
+
+    /** The events of earlier releases have no division. */
+    public GoodsSighted {
+        division = Objects.requireNonNullElse(division, "");
+    }
 
     @Override
     public String type() {

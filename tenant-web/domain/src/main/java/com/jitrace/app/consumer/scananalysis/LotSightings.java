@@ -26,6 +26,9 @@ public record LotSightings(
 
     private static final double MARGIN_ABROAD = 0.25;
 
+    /** Presents scatter too. */
+    private static final int SCATTERED_ITEMS_MIN = 20;
+
     /** Addresses often name the wrong province, so guessed places need this many times the items, and half of the lot. */
     private static final int GUESSED_ITEMS_FACTOR = 5;
 
@@ -41,9 +44,14 @@ public record LotSightings(
                 row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4), row.getInt(5), row.getInt(6));
     }
 
-    /** Whether the places that consumers named show a diversion. */
+    /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationShare} shows it. */
     public boolean isDiverted(Thresholds thresholds) {
-        return reaches(namedOutside, MARGIN_AT_HOME, thresholds) || reaches(namedAbroad, MARGIN_ABROAD, thresholds);
+        return reaches(namedAbroad, MARGIN_ABROAD, thresholds);
+    }
+
+    /** Whether many items were outside the territory, wherever. */
+    public boolean isScattered(Thresholds thresholds) {
+        return namedOutside >= SCATTERED_ITEMS_MIN && reaches(namedOutside, MARGIN_AT_HOME, thresholds);
     }
 
     private boolean reaches(int items, double margin, Thresholds thresholds) {

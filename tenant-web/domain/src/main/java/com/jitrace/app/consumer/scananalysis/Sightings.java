@@ -21,6 +21,14 @@ public record Sightings(Session session, Sql condition) {
     public static final String OF_ONE_SOURCE =
             "(MIN(source_hash) > 0 AND MIN(source_hash) = MAX(source_hash) AND MAX(second_source_hash) = 0)";
 
+    /** The finest that is known of a row's place. */
+    public static final String AREA = "IF(division = '', place, division)";
+
+    /** The same of the place where its item belongs. */
+    public static final String ORIGIN_AREA = "IF(origin_division = '', origin, origin_division)";
+
+    static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
+
     private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
 
     /**
@@ -72,6 +80,10 @@ public record Sightings(Session session, Sql condition) {
                 .getFirst();
     }
 
+    public int items() {
+        return (int) Sql.of("SELECT " + ITEMS + " FROM item_sighting WHERE ?", condition).number(session);
+    }
+
     public int voices() {
         return (int) Sql.of("SELECT " + VOICES + " FROM item_sighting WHERE ?", condition)
                 .number(session);
@@ -110,7 +122,7 @@ public record Sightings(Session session, Sql condition) {
     public long itemsOfFurtherLots() {
         return Sql.of(
                         "SELECT SUM(items) - MAX(items) FROM (SELECT " + ITEMS
-                                + " AS items FROM item_sighting WHERE ? GROUP BY product_id, lot, IF(lot = '', ref, '')) lots",
+                                + " AS items FROM item_sighting WHERE ? GROUP BY " + LOT + ") lots",
                         condition)
                 .number(session);
     }
@@ -142,12 +154,12 @@ public record Sightings(Session session, Sql condition) {
                 .first(session, row -> row.getString(1));
     }
 
-    /** The most frequent first. */
+    /** Cities where they are known, else regions and countries; the most frequent first. */
     public List<String> places(int placesMax) {
-        return mostFrequent("place", placesMax);
+        return mostFrequent(AREA, placesMax);
     }
 
-    /** The region in which most of the goods were last recorded. */
+    /** The region to which most of the goods belong. */
     public Optional<String> origin() {
         return mostFrequent("origin", 1).stream().findFirst();
     }
@@ -172,7 +184,13 @@ public record Sightings(Session session, Sql condition) {
 
     /** Whether a second source has seen the same. */
     static boolean isConfirmed(Session session, GoodsSighted sighted) {
-        Sql row = Sql.of(
+        return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
+                        .number(session)
+                > 0;
+    }
+
+    static Sql rowOf(GoodsSighted sighted) {
+        return Sql.of(
                 "ref = ? AND item_index = ? AND holder = ? AND place = ? AND guessed = ? AND concern = ?",
                 sighted.batch(),
                 sighted.item(),
@@ -180,9 +198,6 @@ public record Sightings(Session session, Sql condition) {
                 sighted.place(),
                 sighted.guessed(),
                 sighted.concern());
-        return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", row)
-                        .number(session)
-                > 0;
     }
 
     /** The sightings of testers. */

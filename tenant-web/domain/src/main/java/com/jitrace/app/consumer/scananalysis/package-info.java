@@ -1,6 +1,6 @@
 /**
  * Counts how often and from which regions a code was checked, and scores whether it is on more than one item; stores no names, addresses or
- * places finer than a region.
+ * places finer than a city or county.
  *
  * <p>visit → <b>scananalysis</b> → verification, alerts
  */

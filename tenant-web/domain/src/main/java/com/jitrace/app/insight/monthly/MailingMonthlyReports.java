@@ -104,6 +104,7 @@ class MailingMonthlyReports implements Chore {
         List<String> paragraphs = List.of(
                 report.brand() + " · " + report.title(text),
                 report.summary(text),
+                report.diversionSummary(text),
                 report.legend(text),
                 text.say("letter.why"));
         Letter.Pdf pdf = Letter.Pdf.of(report.fileName(), new MonthlyPdf(report, text).draw(clock));

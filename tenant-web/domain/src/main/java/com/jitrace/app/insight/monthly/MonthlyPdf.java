@@ -1,5 +1,7 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
+import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
@@ -14,10 +16,11 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Draws a monthly report on one page. */
+/** Draws a monthly report on at most two pages. */
 public record MonthlyPdf(MonthlyReport report, Texts text) {
     static final int LINES_MAX = 5;
     private static final List<Integer> COLUMN_SHARES = List.of(40, 21, 21, 18);
+    private static final List<Integer> DIVERSION_COLUMN_SHARES = List.of(40, 21, 39);
     private static final int CASES_IN_A_ROW = 2;
 
     public byte[] draw(Clock clock) {
@@ -25,6 +28,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                 new About(report.title(text), text.language().locale(), clock.millis(), report.brand()), clock)) {
             paper.title(report.brand(), report.title(text));
             paper.paragraph(report.summary(text));
+            paper.paragraph(report.diversionSummary(text));
             paper.note(report.legend(text));
             table(paper, "markets", List.of("market", "checks", "items", "rate"), report.markets(), this::scans);
             table(paper, "products", List.of("product", "checks", "items", "rate"), report.products(), this::scans);
@@ -36,9 +40,42 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                     this::trade);
             cases(paper);
             paper.note(text.say("monthly.method"));
+            channels(paper);
             return paper.finish(
                     Minute.of(clock.millis(), report.zone()), (page, pages) -> text.say("paper.page", page, pages));
         }
+    }
+
+    /** Lists without a line are left out. */
+    private void channels(Paper paper) {
+        MonthlyReport.Channels channels = report.channels();
+        if (!channels.diversions().isEmpty()) {
+            heading(paper, "diversions", channels.diversions().size());
+            paper.tableOfLines(
+                    DIVERSION_COLUMN_SHARES,
+                    header(List.of("partner", "outside", "destination")),
+                    channels.diversions().stream().limit(LINES_MAX).map(this::diversion).toList());
+        }
+        if (!channels.regions().isEmpty()) {
+            table(paper, "regions", List.of("region", "checks", "items", "from-outside"), channels.regions(), this::place);
+        }
+        if (!channels.cities().isEmpty()) {
+            table(paper, "cities", List.of("city", "checks", "items", "from-outside"), channels.cities(), this::place);
+        }
+    }
+
+    private List<String> diversion(Line<Diversion> line) {
+        return List.of(
+                line.name(), both(line, Diversion::outside), line.now().destinations().stream().findFirst().orElse("–"));
+    }
+
+    private List<String> place(Line<PlaceScans> line) {
+        return List.of(line.name(), both(line, PlaceScans::checks), both(line, PlaceScans::items), both(line, PlaceScans::outside));
+    }
+
+    private void heading(Paper paper, String title, int lines) {
+        String heading = text.say("monthly." + title);
+        paper.heading(lines > LINES_MAX ? text.say("monthly.first-of", heading, LINES_MAX, lines) : heading);
     }
 
     private <T> void table(
@@ -47,9 +84,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             List<String> columns,
             List<Line<T>> lines,
             Function<Line<T>, List<String>> cells) {
-        String heading = text.say("monthly." + title);
-        paper.heading(
-                lines.size() > LINES_MAX ? text.say("monthly.first-of", heading, LINES_MAX, lines.size()) : heading);
+        heading(paper, title, lines.size());
         if (lines.isEmpty()) {
             paper.note(text.say("monthly.nothing"));
         } else {

@@ -21,7 +21,8 @@ public record MonthlyReport(
         List<Line<Scans>> markets,
         List<Line<Scans>> products,
         List<Line<PartnerTrade>> partners,
-        List<Line<Long>> cases) {
+        List<Line<Long>> cases,
+        Channels channels) {
     /** These hold no secrets, and go whole into the organisation's export. */
     public static final List<String> EXPORTED_TABLES = List.of("mailed_month");
 
@@ -62,6 +63,45 @@ public record MonthlyReport(
         }
     }
 
+    /**
+     * Where the goods were checked, below the level of a country.
+     *
+     * @param diversions by partner, for those in the ranking of the page Channels
+     */
+    public record Channels(List<Line<PlaceScans>> regions, List<Line<PlaceScans>> cities, List<Line<Diversion>> diversions) {
+
+        int lines() {
+            return regions.size() + cities.size() + diversions.size();
+        }
+    }
+
+    /**
+     * @param items the different items that were checked
+     * @param outside the unsold items that were checked here, outside their partner's territory
+     */
+    public record PlaceScans(long checks, long items, long outside) {
+
+        static final PlaceScans NONE = new PlaceScans(0, 0, 0);
+
+        PlaceScans plus(PlaceScans more) {
+            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside);
+        }
+    }
+
+    /**
+     * @param outside a partner's items that were checked outside its territory
+     * @param percent their share among its items that were checked with a place
+     * @param destinations the names of the places with most of them
+     */
+    public record Diversion(long outside, long percent, List<String> destinations) {
+
+        static final Diversion NONE = new Diversion(0, 0, List.of());
+
+        public String places(Texts text) {
+            return String.join(text.say("alert.place-separator"), destinations);
+        }
+    }
+
     boolean isEmpty() {
         return products.isEmpty()
                 && partners.isEmpty()
@@ -81,6 +121,24 @@ public record MonthlyReport(
                 total.before().rate(text),
                 cases.getFirst().now(),
                 cases.getFirst().before());
+    }
+
+    /** The suspected partners in a sentence or two, with the largest of them. */
+    public String diversionSummary(Texts text) {
+        List<Line<Diversion>> all = channels.diversions();
+        List<Line<Diversion>> present = all.stream().filter(line -> line.now().outside() > 0).toList();
+        long before = all.stream().mapToLong(line -> line.before().outside()).sum();
+        if (present.isEmpty()) {
+            return text.say("monthly.no-diversion", before);
+        }
+        Line<Diversion> first = present.getFirst();
+        return text.say(
+                "monthly.diversion-summary",
+                present.size(),
+                present.stream().mapToLong(line -> line.now().outside()).sum(),
+                before,
+                first.name(),
+                first.now().destinations().getFirst());
     }
 
     public String legend(Texts text) {

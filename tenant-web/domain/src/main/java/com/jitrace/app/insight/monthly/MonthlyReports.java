@@ -1,5 +1,7 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
+import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
@@ -103,8 +105,28 @@ class MonthlyReports {
                             Scans.NONE,
                             BY_CHECKS),
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
-                    cases(now.alerts(), before.alerts(), text));
+                    cases(now.alerts(), before.alerts(), text),
+                    channels(
+                            new MonthChannelQueries(session, month).sums(text.language()),
+                            new MonthChannelQueries(session, month.minusMonths(1)).sums(text.language()),
+                            partnerNames,
+                            text));
         });
+    }
+
+    private static MonthlyReport.Channels channels(
+            MonthChannelQueries.ChannelSums now, MonthChannelQueries.ChannelSums before, Map<String, String> partnerNames, Texts text) {
+        return new MonthlyReport.Channels(
+                places(now.regions(), before.regions(), text),
+                places(now.cities(), before.cities(), text),
+                lines(partnerNames, now.diversions(), before.diversions(), Diversion.NONE, Comparator.comparingLong(Diversion::outside)));
+    }
+
+    private static List<Line<PlaceScans>> places(Map<String, PlaceScans> now, Map<String, PlaceScans> before, Texts text) {
+        Map<String, String> names = Stream.concat(now.keySet().stream(), before.keySet().stream())
+                .distinct()
+                .collect(Collectors.toMap(code -> code, code -> Regions.name(code, text.language())));
+        return lines(names, now, before, PlaceScans.NONE, Comparator.comparingLong(PlaceScans::checks));
     }
 
     private static <T> List<Line<T>> lines(

@@ -90,6 +90,6 @@ public class ReadingMonthlyReports {
     private static int lines(MonthlyReport report) {
         return report.markets().size()
                 + report.products().size()
-                + report.partners().size();
+                + report.partners().size() + report.channels().lines();
     }
 }

@@ -8,7 +8,7 @@ package com.jitrace.app.organisation.notification;
  * @param link page of the console, beginning with "/console/"
  */
 public record NewNotification(String kind, String argument, String link) {
-    private static final int ARGUMENT_CHARACTERS_MAX = 200;
+    static final int ARGUMENT_CHARACTERS_MAX = 200;
 
     public NewNotification {
         if (!kind.matches("[a-z.-]{1,40}") || !link.startsWith("/console/")) {

@@ -78,7 +78,7 @@ class MillionChecksIT {
     private void readChannels(ChannelFilter filter) {
         assertThat(channels.choices(filter).partners()).isNotEmpty();
         assertThat(channels.places(filter)).isNotEmpty();
-        assertThat(channels.flows(filter)).isNotEmpty();
+        assertThat(channels.cityFlows(filter)).isNotEmpty();
         assertThat(channels.partners(filter)).isNotEmpty();
         assertThat(channels.days(filter)).isNotEmpty();
         assertThat(channels.outside(filter).items()).isPositive();

@@ -11,7 +11,7 @@ import org.hibernate.Session;
 /**
  * Fills a brand's tables by SQL with a year of checks. Six items have ten checks, and one check in fifty is of one of 500 copied codes. There are 50
  * products and 200 partners with one province each; two in five items are sold. A quarter of the places is named, and three fifths are guessed; a tenth
- * of the named ones and three tenths of the guessed ones are in any province.
+ * of the named ones and three tenths of the guessed ones are in any province. Each province has twelve made-up cities.
  *
  * @param today days since 1970, UTC
  */
@@ -54,9 +54,14 @@ record YearOfChecks(Session session, int checks, long today) {
                 INSERT INTO item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day)
                 SELECT '7F3KQ', item, ?, place, guessed, IF(place = MIN(origin), 'NONE', 'OUTSIDE'), ?, CONCAT('L', MIN(lot)), MIN(origin), MIN(epoch_day)
                 FROM ? WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)"), made).execute(session);
+        Sql.of("UPDATE item_sighting SET division = CONCAT(place, '.', item_index % 12), origin_division = CONCAT(origin, '.1') WHERE NOT guessed")
+                .execute(session);
+        Sql.of("""
+                INSERT INTO item_check_city (ref, item_index, epoch_day, division, place, product_id, checks, located, in_other_month)
+                SELECT ref, item_index, epoch_day, division, place, product_id, 1, 1, 0 FROM item_sighting WHERE NOT guessed""").execute(session);
         Sql.of("""
                 INSERT INTO alert (kind, subject, strength, partner, product_id, lot, ref, item_index, items, times, places, reasons, opened_at, changed_at)
-                SELECT 'COPY', CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""", idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS))
+                SELECT IF(n % 7 = 0, 'DIVERSION', 'COPY'), CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""", idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS))
                 .execute(session);
         return true;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -113,7 +114,7 @@ class SimulatedLivesIT {
         assertThat(honest).isLessThanOrEqualTo(1);
     }
 
-    private record Sighting(double day, int item, boolean outside, boolean abroad) {}
+    private record Sighting(double day, int item, int region, boolean outside, boolean abroad) {}
 
     private double noticed(ScanRates rates, boolean halfDiverted, boolean wholeCountry) {
         return percent(
@@ -132,7 +133,7 @@ class SimulatedLivesIT {
             for (SimulatedItem.PageView check : item.placedBeforeSale().toList()) {
                 boolean abroad = SimulatedItem.country(check.region()) != SimulatedItem.country(item.shop);
                 sightings.add(
-                        new Sighting(check.day(), index, wholeCountry ? abroad : check.region() != item.shop, abroad));
+                        new Sighting(check.day(), index, check.region(), wholeCountry ? abroad : check.region() != item.shop, abroad));
             }
         }
         sightings.sort(Comparator.comparingDouble(Sighting::day));
@@ -144,6 +145,7 @@ class SimulatedLivesIT {
         Set<Integer> placed = new HashSet<>();
         Set<Integer> outside = new HashSet<>();
         Set<Integer> abroad = new HashSet<>();
+        Map<Integer, Set<Integer>> byProvince = new HashMap<>();
         for (Sighting sighting : sightings) {
             placed.add(sighting.item());
             if (sighting.abroad()) {
@@ -151,8 +153,15 @@ class SimulatedLivesIT {
             }
             if (sighting.outside()) {
                 outside.add(sighting.item());
-                if (new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0)
-                        .isDiverted(Thresholds.DEFAULT)) {
+                Set<Integer> there = byProvince.computeIfAbsent(sighting.region(), region -> new HashSet<>());
+                if (!sighting.abroad()) {
+                    there.add(sighting.item());
+                }
+                LotSightings lot = new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
+                DestinationShare share = new DestinationShare(there.size(), placed.size());
+                if (lot.isDiverted(Thresholds.DEFAULT)
+                        || lot.isScattered(Thresholds.DEFAULT)
+                        || (share.isNoticeable(Thresholds.DEFAULT) && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
                     return true;
                 }
             }

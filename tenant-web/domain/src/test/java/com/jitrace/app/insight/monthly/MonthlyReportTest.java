@@ -199,11 +199,14 @@ class MonthlyReportTest {
     }
 
     @Test
-    void theReportOfALargeBrandFitsOnePage() throws IOException {
+    void theReportOfALargeBrandFitsTwoPages() throws IOException {
         String name = "Crème de nuit 夜间修护面霜 ".repeat(5);
         Scans many = new Scans(98_765_432, 87_654_321, 900_000_000);
         PartnerTrade trade = new PartnerTrade(98_765_432, 87_654_321, 1_000);
         List<Line<Scans>> lines = Collections.nCopies(300, new Line<>(name, many, many));
+        MonthlyReport.PlaceScans place = new MonthlyReport.PlaceScans(98_765_432, 87_654_321, 7_654_321);
+        List<Line<MonthlyReport.PlaceScans>> places = Collections.nCopies(300, new Line<>(name, place, place));
+        MonthlyReport.Diversion diversion = new MonthlyReport.Diversion(7_654_321, 80, List.of("新疆维吾尔自治区克孜勒苏柯尔克孜自治州"));
         for (Texts text : List.of(ENGLISH, Texts.in(Language.CHINESE))) {
             MonthlyReport report = new MonthlyReport(
                     name,
@@ -214,11 +217,12 @@ class MonthlyReportTest {
                     lines,
                     lines,
                     Collections.nCopies(50, new Line<>(name, trade, trade)),
-                    read(Role.BRAND_USER, text).cases());
+                    read(Role.BRAND_USER, text).cases(),
+                    new MonthlyReport.Channels(places, places, Collections.nCopies(50, new Line<>(name, diversion, diversion))));
             byte[] file = new MonthlyPdf(report, text).draw(APPLICATION.clock());
             Files.write(Path.of("target", "monthly-" + text.language().tag() + ".pdf"), file);
             try (PDDocument pdf = Loader.loadPDF(file)) {
-                assertThat(pdf.getNumberOfPages()).isOne();
+                assertThat(pdf.getNumberOfPages()).isEqualTo(2);
                 assertThat(new PDFTextStripper().getText(pdf))
                         .contains("98,765,432", "9.74%", "300")
                         .doesNotContain("monthly.");

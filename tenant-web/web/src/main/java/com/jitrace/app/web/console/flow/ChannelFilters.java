@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.flow;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -44,11 +45,13 @@ public class ChannelFilters {
         return options(choices().partners());
     }
 
-    /** The countries with checks, and the place in the address, which may be a region. */
+    /** The countries with checks, the regions with checks of the only or the chosen country, and the place in the address. */
     public List<FilterOption> places() {
-        return Stream.concat(
-                        choices().countries().stream(),
-                        Stream.of(here.text("place")).filter(place -> !place.isEmpty()))
+        String chosen = here.text("place");
+        List<String> countries = choices().places().stream().map(Areas::country).distinct().toList();
+        Stream<String> regions = choices().places().stream()
+                .filter(place -> countries.size() == 1 || Areas.country(place).equals(Areas.country(chosen)));
+        return Stream.concat(Stream.concat(countries.stream(), regions), Stream.of(chosen).filter(place -> !place.isEmpty()))
                 .distinct()
                 .map(code ->
                         new FilterOption(code, Regions.name(code, shell.text().language())))

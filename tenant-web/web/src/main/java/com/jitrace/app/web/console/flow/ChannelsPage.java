@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.flow;
 
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.DaySum;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The page Channels, for the period, product, partner and country in the address. */
+/** The page Channels, for the period, product, partner and place in the address. */
 @Named
 @RequestScoped
 public class ChannelsPage {
@@ -30,7 +31,7 @@ public class ChannelsPage {
     /** All that the page shows, read once for a request. */
     private record Sums(
             List<PlaceSum> places,
-            List<GoodsFlow> flows,
+            List<GoodsFlow> cityFlows,
             List<PartnerRank> partners,
             List<DaySum> days,
             OutsideItems outside,
@@ -41,6 +42,7 @@ public class ChannelsPage {
     private final Here here;
     private final Shell shell;
     private @Nullable Sums sums;
+    private @Nullable List<?> rows;
 
     @Inject
     ChannelsPage(ReadingChannels channels, Here here, Shell shell) {
@@ -51,9 +53,9 @@ public class ChannelsPage {
 
     private Sums sums() {
         if (sums == null) {
-            ChannelFilter filter = ChannelAddress.filter(here::text);
+            ChannelFilter filter = filter();
             List<PlaceSum> places = channels.places(filter);
-            List<GoodsFlow> flows = channels.flows(filter);
+            List<GoodsFlow> flows = channels.cityFlows(filter);
             long countries = Stream.concat(
                             places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
                     .filter(place -> !place.isEmpty())
@@ -66,10 +68,22 @@ public class ChannelsPage {
                     channels.partners(filter),
                     channels.days(filter),
                     channels.outside(filter),
-                    MapDrawing.of(places, flows, shell.text()),
+                    map(filter, places, flows),
                     countries == 1);
         }
         return sums;
+    }
+
+    private ChannelFilter filter() {
+        return ChannelAddress.filter(here::text);
+    }
+
+    /** The map of one region shows its cities. */
+    private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceSum> places, List<GoodsFlow> flows) {
+        List<PlaceSum> cities = Regions.known(filter.place()) ? channels.cities(filter) : List.of();
+        return cities.isEmpty()
+                ? MapDrawing.of(places, flows, shell.text())
+                : MapDrawing.ofRegion(filter.place(), cities, flows, shell.text());
     }
 
     public CheckCounts checks() {
@@ -106,12 +120,17 @@ public class ChannelsPage {
 
     /** The rows of the chosen table. */
     public List<?> rows() {
-        return switch (ChannelAddress.table(here::text)) {
-            case PLACES -> sums().places();
-            case FLOWS -> sums().flows();
-            case PARTNERS -> sums().partners();
-            case DAYS -> sums().days().reversed();
-        };
+        if (rows == null) {
+            rows = switch (ChannelAddress.table(here::text)) {
+                case PLACES -> sums().places();
+                case CITIES -> channels.cities(filter());
+                case FLOWS -> channels.flows(filter());
+                case CITY_FLOWS -> sums().cityFlows();
+                case PARTNERS -> sums().partners();
+                case DAYS -> sums().days().reversed();
+            };
+        }
+        return rows;
     }
 
     /** The address of a table's CSV file, with this page's filters and language. */
@@ -120,13 +139,13 @@ public class ChannelsPage {
                 + shell.text().language().tag();
     }
 
-    /** With its country, unless all places on the page are in one. */
+    /** With its country, unless it is a region and all places on the page are in one country. */
     public String place(String code) {
         if (code.isEmpty()) {
             return shell.say("flows.no-place");
         }
         Language language = shell.text().language();
-        return sums().oneCountry() ? Regions.shortName(code, language) : Regions.name(code, language);
+        return sums().oneCountry() && !Divisions.known(code) ? Regions.shortName(code, language) : Regions.name(code, language);
     }
 
     public String places(List<String> codes) {
@@ -135,6 +154,10 @@ public class ChannelsPage {
 
     /** Whether the chosen table counts checks. */
     public boolean isWithChecks() {
-        return List.of("places", "days").contains(tab());
+        return List.of("places", "cities", "days").contains(tab());
+    }
+
+    public boolean isWithFlows() {
+        return List.of("flows", "city-flows").contains(tab());
     }
 }

@@ -31,11 +31,14 @@ final class MapDrawing {
     private static final double BEND = 0.2;
     private static final double ARROW_PIXELS_MIN = 1.5;
     private static final double ARROW_PIXELS_MAX = 5;
+    /** The map of a province is narrower. */
+    private static final int INSET_FROM_WIDTH_UNITS = 5_000;
+
     private static final Box SOUTH_CHINA_SEA = new Box(28_600, 15_400, 30_300, 17_750);
 
     private final MapView view;
     private final Texts texts;
-    /** The regions in sight that have checks, the one with most first. */
+    /** The regions or cities in sight that have checks, the one with most first. */
     private final Map<String, PlaceSum> sums = new LinkedHashMap<>();
 
     private final List<Outline> checked = new ArrayList<>();
@@ -72,6 +75,11 @@ final class MapDrawing {
         return MapView.of(places, flows).map(view -> new MapDrawing(view, places, texts).draw(flows));
     }
 
+    /** The cities of one region as dots, with the flows that end there. */
+    static Optional<ChannelMap> ofRegion(String region, List<PlaceSum> cities, List<GoodsFlow> flows, Texts texts) {
+        return MapView.ofRegion(region, cities).map(view -> new MapDrawing(view, cities, texts).draw(flows));
+    }
+
     private ChannelMap draw(List<GoodsFlow> flows) {
         List<Outline> parts = view.countries().stream()
                 .flatMap(country -> Outlines.of(country).stream())
@@ -81,7 +89,7 @@ final class MapDrawing {
                 .filter(part -> part.kind() == Outline.Kind.AT_SEA)
                 .map(Outline::path)
                 .collect(Collectors.joining());
-        boolean inset = view.countries().getFirst().equals("CN") && view.box().bottom() < SOUTH_CHINA_SEA.bottom();
+        boolean inset = view.countries().getFirst().equals("CN") && view.box().bottom() < SOUTH_CHINA_SEA.bottom() && view.box().width() > INSET_FROM_WIDTH_UNITS;
         return new ChannelMap(
                 MapView.viewBox(view.box()),
                 Outlines.world().stream().filter(view::shows).map(Outline::path).toList(),
@@ -174,6 +182,7 @@ final class MapDrawing {
                 .flatMap(flow -> Outlines.find(flow.from())
                         .flatMap(from -> Outlines.find(flow.to())
                                 .filter(to -> view.shows(from) || view.shows(to))
+                                .filter(to -> view.x(from) != view.x(to) || view.y(from) != view.y(to))
                                 .map(to -> arrow(flow, from, to, most)))
                         .stream())
                 .limit(ARROWS_MAX)

@@ -58,6 +58,15 @@ record MapView(Box box, List<String> countries) {
                                 .toList()));
     }
 
+    /** Shows one region with its cities. */
+    static Optional<MapView> ofRegion(String region, List<PlaceSum> cities) {
+        return Stream.concat(Stream.of(region), cities.stream().map(PlaceSum::place))
+                .flatMap(code -> Outlines.find(code).stream())
+                .map(Outline::box)
+                .reduce(Box::with)
+                .map(box -> new MapView(framed(box), List.of(country(region))));
+    }
+
     private static <T> List<String> mostOf(List<T> all, Function<T, String> region, ToLongFunction<T> count) {
         Map<String, Long> byCountry = all.stream()
                 .collect(Collectors.groupingBy(

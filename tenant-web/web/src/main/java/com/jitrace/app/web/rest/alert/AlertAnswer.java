@@ -45,6 +45,9 @@ public record AlertAnswer(
         @Schema(description = "ISO 3166-2 regions, the most frequent first")
         List<String> places,
 
+        @Schema(description = "The cities and counties in them that are known, like CN-4403; the most frequent first")
+        List<String> divisions,
+
         @Schema(description = "Milliseconds since 1970") long openedAt,
         @Schema(description = "Milliseconds since 1970") long changedAt,
 
@@ -77,7 +80,8 @@ public record AlertAnswer(
                 goods.isOneItem() ? Optional.of(goods.index()) : Optional.empty(),
                 finding.extent().items(),
                 finding.extent().times(),
-                finding.extent().places(),
+                finding.extent().regions(),
+finding.extent().divisions(),
                 alert.openedAt(),
                 alert.changedAt(),
                 alert.assignee(),

@@ -28,6 +28,9 @@ public record CaseItemRange(
         @Schema(description = "ISO 3166-2 regions that consumers or the partner named")
         List<String> places,
 
+        @Schema(description = "The cities and counties in them that are known, like CN-4403")
+        List<String> divisions,
+
         @Schema(description = "Regions guessed from network addresses")
         List<String> guessedPlaces,
 
@@ -46,6 +49,7 @@ public record CaseItemRange(
                 line.shipment().sender(),
                 line.holder(),
                 regions(line, false),
+                line.places().stream().map(CheckPlace::division).filter(code -> !code.isEmpty()).toList(),
                 regions(line, true),
                 Optional.of(line.shipment().order()).filter(number -> !number.isEmpty()),
                 Optional.of(line.shipment().despatch()).filter(number -> !number.isEmpty()));
@@ -55,6 +59,7 @@ public record CaseItemRange(
         return line.places().stream()
                 .filter(place -> place.guessed() == guessed)
                 .map(CheckPlace::region)
+                .distinct()
                 .toList();
     }
 }

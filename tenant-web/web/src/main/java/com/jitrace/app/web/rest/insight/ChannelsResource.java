@@ -1,5 +1,9 @@
 package com.jitrace.app.web.rest.insight;
 
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ReadingChannels;
 import com.jitrace.app.organisation.account.Allowed;
@@ -27,6 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 public class ChannelsResource {
     private static final String OUTSIDE = "Unsold items that were checked outside their partner's territory";
     private static final String OUTSIDE_GUESSED = "Those of them whose place is only a guess";
+    private static final String FROM = "The region or country of the items' partner; empty if the record names none";
     private static final String CHECKS = "All checks; with a partner, one for each of its unsold items and place";
     private static final String NAMED = "Checks whose place the consumer named";
     private static final String GUESSED = "Checks whose place was guessed from the address";
@@ -73,8 +78,23 @@ public class ChannelsResource {
             @Schema(description = OUTSIDE) long outside,
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
 
+    public record ChannelCityRow(
+            @Schema(description = "ISO 3166-2") String place,
+            @Schema(description = "The city, like CN-4403; empty if the region is itself a city, like CN-BJ") String division,
+            @Schema(description = "In the language of the request") String name,
+            @Schema(description = CHECKS) long checks,
+            @Schema(description = OUTSIDE) long outside) {}
+
+    public record ChannelCityFlowRow(
+            @Schema(description = FROM) String from,
+            @Schema(description = "The city in that region, or empty") String fromDivision,
+            @Schema(description = "The region where they were checked") String to,
+            @Schema(description = "The city or county in that region, or empty") String toDivision,
+            @Schema(description = OUTSIDE) long outside,
+            @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
+
     public record ChannelFlowRow(
-            @Schema(description = "The region where the items were last recorded; empty if the record names none")
+            @Schema(description = FROM)
             String from,
 
             @Schema(description = "The region where they were checked")
@@ -94,6 +114,9 @@ public class ChannelsResource {
 
             @Schema(description = "Up to three regions outside its territory, the one with most items first")
             List<String> topPlaces,
+
+            @Schema(description = "The same with cities like CN-4403, where they are known")
+            List<String> topAreas,
 
             long openAlerts) {}
 
@@ -124,6 +147,39 @@ public class ChannelsResource {
     }
 
     @GET
+    @Path("cities")
+    @Operation(operationId = "getChannelCities", summary = "Sum up checks by city")
+    public List<ChannelCityRow> cities(@BeanParam ChannelParameters asked, @BeanParam AnswerLanguage language) {
+        return channels.cities(asked.filter()).stream()
+                .map(sum -> new ChannelCityRow(
+                        Areas.region(sum.place()),
+                        division(sum.place()),
+                        Regions.name(sum.place(), language.chosen()),
+                        sum.checks().all(),
+                        sum.outside().items()))
+                .toList();
+    }
+
+    @GET
+    @Path("city-flows")
+    @Operation(operationId = "getChannelCityFlows", summary = "Sum up diverted items by route between cities")
+    public List<ChannelCityFlowRow> cityFlows(@BeanParam ChannelParameters asked) {
+        return channels.cityFlows(asked.filter()).stream()
+                .map(flow -> new ChannelCityFlowRow(
+                        Areas.region(flow.from()),
+                        division(flow.from()),
+                        Areas.region(flow.to()),
+                        division(flow.to()),
+                        flow.outside().items(),
+                        flow.outside().guessed()))
+                .toList();
+    }
+
+    private static String division(String area) {
+        return Divisions.known(area) ? area : "";
+    }
+
+    @GET
     @Path("flows")
     @Operation(operationId = "getChannelFlows", summary = "Sum up diverted items by route")
     public List<ChannelFlowRow> flows(@BeanParam ChannelParameters asked) {
@@ -148,6 +204,7 @@ public class ChannelsResource {
                         rank.outside().guessed(),
                         rank.placedItems(),
                         rank.topPlaces(),
+rank.topAreas(),
                         rank.openAlerts()))
                 .toList();
     }

@@ -46,15 +46,16 @@ class AlertsIT {
 
     @Test
     void divertedBottlesNameTheirDistributorAndTheOthersRefusedSaleDoesToo() {
-        Batch bottles = atWest(40);
+        TestPartner west = distributor("Chengdu trade", SICHUAN);
+        Batch bottles = at(west, 40);
 
         IntStream.range(0, 2).forEach(i -> check(bottles, i, GUANGDONG));
         assertThat(alerts()).isEmpty();
         IntStream.range(2, 30).forEach(i -> check(bottles, i, GUANGDONG));
 
-        JsonObject alert = only("DIVERSION", WEST);
+        JsonObject alert = only("DIVERSION", west);
         assertThat(alert.getString("what"))
-                .isEqualTo("30 items of " + WEST.organisation.name() + " were checked in Guangdong, China.");
+                .isEqualTo("30 items of " + west.organisation.name() + " were checked in Guangdong, China.");
         assertThat(alert.getString("strength")).isEqualTo("STRONG");
         assertThat(BRAND.user
                         .read("alerts/" + alert.getInt("id") + "?lang=zh-CN")
@@ -69,13 +70,13 @@ class AlertsIT {
         SOUTH.distributor
                 .post("receipts/comparisons", Body.codes(bottles.code(32), bottles.code(33)))
                 .expect(200);
-        WEST.distributor
+        west.distributor
                 .post("receipts", Body.codes(bottles.code(34)).in(SICHUAN))
                 .expect(422);
 
         JsonObject attempt = only("REFUSED_ATTEMPT", SOUTH);
         assertThat(attempt.getInt("items")).isEqualTo(3);
-        assertThat(reasons(attempt)).containsExactly("The record has the goods with " + WEST.organisation.name());
+        assertThat(reasons(attempt)).containsExactly("The record has the goods with " + west.organisation.name());
     }
 
     @Test
@@ -257,9 +258,13 @@ class AlertsIT {
     }
 
     private Batch atWest(int count) {
+        return at(WEST, count);
+    }
+
+    private Batch at(TestPartner partner, int count) {
         Batch bottles = BRAND.released(product, count);
-        WEST.expects(bottles.all());
-        WEST.distributor.record("receipts", bottles.all().in(SICHUAN));
+        partner.expects(bottles.all());
+        partner.distributor.record("receipts", bottles.all().in(SICHUAN));
         return bottles;
     }
 
@@ -322,7 +327,7 @@ class AlertsIT {
     private List<JsonObject> notices() {
         return BRAND.user.list("notices").stream()
                 .filter(notice -> notice.getString("kind").equals("alert.raised"))
-                .filter(notice -> notice.getString("argument").endsWith(name))
+                .filter(notice -> notice.getString("argument").matches(".*" + name + "( · .*)?"))
                 .toList();
     }
 }

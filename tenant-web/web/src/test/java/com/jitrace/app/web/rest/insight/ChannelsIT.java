@@ -68,7 +68,7 @@ class ChannelsIT {
         APPLICATION.clock().move(Duration.ofDays(1));
         APPLICATION.settleAndPublish();
 
-        IntStream.of(0, 0, 1, 2).forEach(index -> check(SPRING, index, GUANGDONG, phone()));
+        IntStream.of(0, 0, 1, 2, 7, 8).forEach(index -> check(SPRING, index, GUANGDONG, phone()));
         check(SPRING, 0, BEIJING, phone());
         check(SPRING, 3, "", phone().withGuess(GUANGDONG));
         check(SPRING, 4, "", phone());
@@ -83,26 +83,26 @@ class ChannelsIT {
     @Test
     void regionsCountEachCheckOnceAndNoSoldItemAsOutside() {
         assertThat(rows("places", "place checks named guessed outside outsideGuessed"))
-                .containsExactly("CN-GD 6 5 1 4 1", "CN-BJ 2 2 0 2 0", " 1 0 0 0 0", "CN-SC 1 1 0 0 0");
+                .containsExactly("CN-GD 8 7 1 6 1", "CN-BJ 2 2 0 2 0", " 1 0 0 0 0", "CN-SC 1 1 0 0 0");
     }
 
     @Test
-    void flowsLeadFromTheLastRecordToTheCheck() {
+    void flowsLeadFromThePartnerToTheCheck() {
         assertThat(rows("flows", "from to outside outsideGuessed"))
-                .containsExactly("CN-SC CN-GD 4 1", "CN-GD CN-BJ 1 0", "CN-SC CN-BJ 1 0");
+                .containsExactly("CN-SC CN-GD 6 1", "CN-GD CN-BJ 1 0", "CN-SC CN-BJ 1 0");
     }
 
     @Test
     void theRankingCountsAnItemAtTwoPlacesOnceAndNoPartnerOnOneSourcesWord() {
         assertThat(rows("partners", "party outside outsideGuessed placedItems topPlaces"))
-                .containsExactly(party(WEST) + " 4 1 5 [CN-GD,CN-BJ]");
+                .containsExactly(party(WEST) + " 6 1 7 [CN-GD,CN-BJ]");
     }
 
     @Test
     void theTrendHasEachDayOfThePeriod() {
         LocalDate today = LocalDate.ofInstant(APPLICATION.clock().instant(), ZoneOffset.UTC);
         assertThat(rows("days?days=3", "day checks named guessed outside"))
-                .containsExactly(today.minusDays(2) + " 0 0 0 0", today.minusDays(1) + " 1 1 0 1", today + " 9 7 1 4");
+                .containsExactly(today.minusDays(2) + " 0 0 0 0", today.minusDays(1) + " 1 1 0 1", today + " 11 9 1 6");
     }
 
     @Test
@@ -110,7 +110,7 @@ class ChannelsIT {
         assertThat(rows("partners?days=1", "party")).containsExactly(party(WEST));
         assertThat(rows("places?product=" + AUTUMN.product(), "place checks")).containsExactly("CN-BJ 1");
         assertThat(rows("places?partner=" + party(WEST), "place checks outside"))
-                .containsExactly("CN-GD 4 4", "CN-BJ 1 1", "CN-SC 1 0");
+                .containsExactly("CN-GD 6 6", "CN-BJ 1 1", "CN-SC 1 0");
         assertThat(rows("flows?place=cn-gd", "from to")).containsExactly("CN-SC CN-GD");
         assertThat(rows("places?place=CN", "place")).containsExactly(GUANGDONG, BEIJING, SICHUAN);
         assertThat(rows("places?place=%E9%85%92&product=%E9%85%92&partner=%27", "place"))
@@ -126,7 +126,7 @@ class ChannelsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"places", "flows", "partners", "days"})
+    @ValueSource(strings = {"places", "cities", "flows", "city-flows", "partners", "days"})
     void theBrandsAuditorReadsThemButNoPartnerClerkOrVisitor(String table) {
         String path = "channels/" + table;
         assertThat(ApiClient.of(BRAND.organisation.person(Role.AUDITOR)).list(path))
@@ -150,18 +150,18 @@ class ChannelsIT {
     void theFilesHaveTheSameFiguresAndNamesStayText() {
         assertThat(csv(ChannelTable.PARTNERS, Language.ENGLISH).get(1))
                 .startsWith("\"'" + WEST.organisation.name().replace("\"", "\"\"")
-                        + "\",4,1,5,80,\"Guangdong, China; Beijing, China\",");
+                        + "\",6,1,7,86,\"Guangdong, China; Beijing, China\",");
         assertThat(csv(ChannelTable.PLACES, Language.ENGLISH))
                 .startsWith(
                         "\uFEFFRegion,Region code,Checks,Place named,Place guessed,Items outside their territory,Of them by a guess",
-                        "\"Guangdong, China\",CN-GD,6,5,1,4,1")
+                        "\"Guangdong, China\",CN-GD,8,7,1,6,1")
                 .contains("Place unknown,\"\",1,0,0,0,0");
-        assertThat(csv(ChannelTable.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,4,1");
+        assertThat(csv(ChannelTable.FLOWS, Language.CHINESE).get(1)).matches(".*四川.*,CN-SC,.*广东.*,CN-GD,6,1");
         assertThat(csv(ChannelTable.DAYS, Language.ENGLISH))
                 .hasSize(31)
                 .last()
                 .asString()
-                .endsWith(",9,7,1,4,1");
+                .endsWith(",11,9,1,6,1");
     }
 
     @Test

@@ -1,0 +1,52 @@
+package com.jitrace.app.insight.monthly;
+
+import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelQueries;
+import com.jitrace.app.channel.flow.PartnerRank;
+import com.jitrace.app.channel.flow.PlaceSum;
+import com.jitrace.app.consumer.scananalysis.MonthChecks;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
+import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
+import com.jitrace.app.text.Language;
+import java.time.YearMonth;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
+record MonthChannelQueries(Session session, YearMonth month) {
+
+    /** By the code of the place, and by party. */
+    record ChannelSums(Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
+
+    ChannelSums sums(Language language) {
+        ChannelQueries channels = new ChannelQueries(
+                session, new ChannelFilter(month.lengthOfMonth(), "", "", ""), month.atEndOfMonth().toEpochDay());
+        Map<String, PlaceScans> regions = sums(MonthChecks.byRegion(session, month), channels.places());
+        regions.keySet().removeIf(place -> !Regions.known(place));
+        Map<String, PlaceScans> cities = sums(MonthChecks.byCity(session, month), channels.cities());
+        regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
+        return new ChannelSums(
+                regions,
+                cities,
+                channels.partners().stream().collect(Collectors.toMap(PartnerRank::party, rank -> diversion(rank, language))));
+    }
+
+    private static Map<String, PlaceScans> sums(List<MonthChecks> checks, List<PlaceSum> outside) {
+        Map<String, PlaceScans> sums = new HashMap<>();
+        checks.forEach(one -> sums.put(one.name(), new PlaceScans(one.checks(), one.items(), 0)));
+        outside.forEach(one -> sums.merge(one.place(), new PlaceScans(0, 0, one.outside().items()), PlaceScans::plus));
+        return sums;
+    }
+
+    private static Diversion diversion(PartnerRank rank, Language language) {
+        return new Diversion(
+                rank.outside().items(),
+                rank.percent(),
+                rank.topAreas().stream().map(area -> Regions.name(area, language)).toList());
+    }
+}

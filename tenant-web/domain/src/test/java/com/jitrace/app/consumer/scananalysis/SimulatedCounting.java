@@ -1,0 +1,30 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.geo.CheckLocation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.Clock;
+import java.util.SplittableRandom;
+
+/** The product's counting on a day of the past, without moving the clock that other tests share. */
+public final class SimulatedCounting {
+
+    private final CountingChecks counting;
+
+    public SimulatedCounting(StoringChecks storing, long epochDay) {
+        Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(epochDay)), ZoneOffset.UTC);
+        counting = new CountingChecks(storing, clock, new SplittableRandom(epochDay));
+    }
+
+    public void count(CheckedItem item, Visit visit, CheckLocation location) {
+        counting.count(item, visit, location);
+    }
+
+    /** Stores all that was counted. */
+    public void write() throws InterruptedException {
+        while (counting.writeNext(0)) {
+            // the next group
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package com.jitrace.app.consumer.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarked;
+import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.MarkedGoods;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.rules.TestSeed;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.channel.alert.AlertRaised;
+import java.util.ArrayList;
+
+/**
+ * Sends the scans of {@link SimulatedDealers} through the verdict's rules, the counting and the detectors, on the real database. Only the records
+ * of dealers and bottles are made up. It prints the figures of docs/protect/alerts.md.
+ */
+@Tag("deep-app")
+class SimulatedCityQuarterIT {
+
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final int FIRST_ALERTS = 30;
+    private static final int MONTH_DAYS = 30;
+    private static final String DISTILLERY = "CN-GZ";
+
+    private final long seed = TestSeed.or(1);
+    private final SimulatedDealers market = new SimulatedDealers(seed);
+    private final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Distillery");
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final long firstDay = Duration.ofMillis(APPLICATION.clock().millis()).toDays() - SimulatedDealers.DAYS + 1;
+    private final Set<SimulatedDealers.Bottle> checked = new HashSet<>();
+    private final Set<Long> pressing = new HashSet<>();
+    private int honestWarnings;
+
+    @Test
+    void giftsAccuseNobodyAndDivertersComeFirst() throws InterruptedException {
+        Map<Integer, List<SimulatedDealers.Scan>> byDay =
+                market.scans.stream().collect(Collectors.groupingBy(SimulatedDealers.Scan::day));
+        List<Long> causelessByMonth = new ArrayList<>();
+        for (int day = 0; day < SimulatedDealers.DAYS; day++) {
+            live(day, byDay.getOrDefault(day, List.of()));
+            if ((day + 1) % MONTH_DAYS == 0) {
+                causelessByMonth.add(newPressingAlerts().stream()
+                        .filter(alert -> market.diversions.stream().noneMatch(diversion -> shows(alert, diversion)))
+                        .count());
+            }
+        }
+
+        ListingAlerts listing = APPLICATION.the(ListingAlerts.class);
+        List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> listing.list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+        List<SimulatedDealers.Diversion> missed = market.diversions.stream()
+                .filter(diversion -> first.stream().noneMatch(alert -> shows(alert, diversion) && !alert.withholdsPartner()))
+                .toList();
+        long honest = market.scans.stream().filter(scan -> !scan.bottle().diverted()).count();
+        System.out.printf(
+                "city quarter, seed %d: %d of %d honest checks warned; medium or strong alerts without cause by month: %s;"
+                        + " %d of 20 diverters among the first 30 alerts; %s; missed: %s%n",
+                seed, honestWarnings, honest, causelessByMonth, 20 - missed.size(), brand.as(Role.BRAND_ADMIN, listing::read), missed);
+
+        assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
+        assertThat(causelessByMonth).allMatch(alerts -> alerts <= 5);
+        assertThat(missed).hasSizeLessThanOrEqualTo(3);
+    }
+
+    /** A bottle's next scan of the day waits until its last one is stored. */
+    private void live(int day, List<SimulatedDealers.Scan> scans) throws InterruptedException {
+        SimulatedCounting counting = new SimulatedCounting(APPLICATION.the(StoringChecks.class), firstDay + day);
+        Map<SimulatedDealers.Bottle, Integer> turns = new HashMap<>();
+        for (List<SimulatedDealers.Scan> turn : scans.stream()
+                .collect(Collectors.groupingBy(
+                        scan -> turns.merge(scan.bottle(), 1, Integer::sum), TreeMap::new, Collectors.toList()))
+                .values()) {
+            databases.read(brand.id(), session -> {
+                turn.forEach(scan -> answer(facts(session, scan), scan, counting));
+                return true;
+            });
+            counting.write();
+        }
+        APPLICATION.deliverEvents();
+    }
+
+    private void answer(ItemFacts facts, SimulatedDealers.Scan scan, SimulatedCounting counting) {
+        SimulatedDealers.Bottle bottle = scan.bottle();
+        honestWarnings += !bottle.diverted() && Set.of("amber", "red").contains(SimulatedVerdicts.colour(facts, scan.location())) ? 1 : 0;
+        counting.count(
+                new CheckedItem(brand.id(), bottle.ref(), bottle.index(), "baijiu", bottle.ref(), facts.status(), 0, facts.way()),
+                new Visit(scan.address(), "Mozilla/5.0 (phone)", true),
+                scan.location());
+    }
+
+    /** The bottle left the distillery two weeks ago, and its dealer has recorded nothing. */
+    private ItemFacts facts(Session session, SimulatedDealers.Scan scan) {
+        SimulatedDealers.Bottle bottle = scan.bottle();
+        String dealer = bottle.dealer().party();
+        long now = Duration.ofDays(firstDay + scan.day()).toMillis();
+        long shipped = now - Duration.ofDays(14).toMillis();
+        ItemState state = ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(new ItemState.Custody("brand", dealer, ""));
+        List<Verdict.Step> journey = List.of(new Verdict.Step(
+                new ItemEvent(new ItemEvent.Id(1, 0), bottle.ref(), 0, 0, "ship", "brand", dealer)
+                        .at(new ItemEvent.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
+                "",
+                true,
+                LocalDate.EPOCH));
+        CertifiedAuthorisation authorisation = new CertifiedAuthorisation(
+                "", "brand", dealer, List.of("sell"), List.of("*"), List.of(bottle.dealer().city()), 0, Long.MAX_VALUE);
+        Territories territories = new Territories("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
+        return new ItemFacts(
+                state,
+                bottle.ref(),
+                false,
+                Optional.empty(),
+                journey,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                territories.wayOf(state, journey, false, GoodsMark.NONE),
+                territories.markets(List.of()),
+                checked.add(bottle) ? History.NONE : new Histories(session).of(bottle.ref(), bottle.index(), now),
+                false,
+                "",
+                false,
+                ItemLabel.NONE,
+                new Verdict.Record(1, now, now, List.of()));
+    }
+
+    /** Those that have become medium or strong since the last call, also if they are weak again. */
+    private List<Alert> newPressingAlerts() {
+        return databases.of(
+                brand.id(),
+                session -> Sql.of(
+                                "SELECT SUBSTRING_INDEX(event_key, ' ', 1) FROM domain_event WHERE type = ? AND event_key NOT LIKE '% WEAK'",
+                                AlertRaised.TYPE)
+                        .list(session, row -> row.getLong(1))
+                        .stream()
+                        .filter(pressing::add)
+                        .map(id -> new Alerts(session).find(id).orElseThrow())
+                        .toList());
+    }
+
+    private static boolean shows(Alert alert, SimulatedDealers.Diversion diversion) {
+        return alert.finding().partner().equals(diversion.dealer().party())
+                && alert.finding().destination().equals(Optional.of(diversion.destination()));
+    }
+}
