@@ -37,6 +37,9 @@ final class DemoFile {
     final List<Part> parts = new ArrayList<>();
     final List<ExampleItem> packs = new ArrayList<>();
 
+    /** Bottles of the Chinese brand, each with the city in which it is checked. */
+    final List<Item> cities = new ArrayList<>();
+
     DemoFile(Path file, String origin) {
         this.file = file;
         this.origin = origin;
@@ -54,14 +57,8 @@ final class DemoFile {
             for (JsonObject k : json.getJsonArray("apiKeys").getValuesAs(JsonObject.class)) {
                 keys.add(new Key(k.getString("role"), k.getString("key")));
             }
-            for (JsonObject i : json.getJsonArray("items").getValuesAs(JsonObject.class)) {
-                items.add(new Item(
-                        i.getString("state"),
-                        i.getString("url"),
-                        i.getString("gtin"),
-                        i.getString("serial"),
-                        i.getString("claimCode")));
-            }
+            items.addAll(items(json, "items"));
+            cities.addAll(items(json, "cities"));
             for (JsonObject p : json.getOrDefault("parts", JsonValue.EMPTY_JSON_ARRAY)
                     .asJsonArray()
                     .getValuesAs(JsonObject.class)) {
@@ -83,6 +80,28 @@ final class DemoFile {
         }
     }
 
+    private static List<Item> items(JsonObject json, String list) {
+        return json.getOrDefault(list, JsonValue.EMPTY_JSON_ARRAY).asJsonArray().getValuesAs(JsonObject.class).stream()
+                .map(i -> new Item(
+                        i.getString("state"),
+                        i.getString("url"),
+                        i.getString("gtin"),
+                        i.getString("serial"),
+                        i.getString("claimCode")))
+                .toList();
+    }
+
+    private static JsonArrayBuilder json(List<Item> some) {
+        JsonArrayBuilder array = JsonFactory.array();
+        some.forEach(i -> array.add(JsonFactory.object()
+                .add("state", i.state())
+                .add("url", i.url())
+                .add("gtin", i.gtin())
+                .add("serial", i.serial())
+                .add("claimCode", i.claimCode())));
+        return array;
+    }
+
     Optional<SignIn> signIn(String role) {
         return signIns.stream().filter(s -> s.role().equals(role)).findFirst();
     }
@@ -94,13 +113,6 @@ final class DemoFile {
         JsonArrayBuilder jsonKeys = JsonFactory.array();
         keys.forEach(
                 k -> jsonKeys.add(JsonFactory.object().add("role", k.role()).add("key", k.key())));
-        JsonArrayBuilder jsonItems = JsonFactory.array();
-        items.forEach(i -> jsonItems.add(JsonFactory.object()
-                .add("state", i.state())
-                .add("url", i.url())
-                .add("gtin", i.gtin())
-                .add("serial", i.serial())
-                .add("claimCode", i.claimCode())));
         JsonArrayBuilder jsonParts = JsonFactory.array();
         parts.forEach(p -> jsonParts.add(JsonFactory.object()
                 .add("state", p.state())
@@ -118,9 +130,10 @@ final class DemoFile {
                 .add("origin", origin)
                 .add("signIns", jsonSignIns)
                 .add("apiKeys", jsonKeys)
-                .add("items", jsonItems)
+                .add("items", json(items))
                 .add("parts", jsonParts)
                 .add("packs", jsonPacks)
+.add("cities", json(cities))
                 .build()
                 .toString();
         Path draft = file.resolveSibling(file.getFileName() + ".new");

@@ -43,11 +43,15 @@ class DemoMakers {
 
     /** @param number its own, from 1 to 9 */
     Product product(Organisation brand, int number, String name, DemoJourney.ChainWait done) {
+        return product(brand, number, name, "An invented product of the demo.", done);
+    }
+
+    Product product(Organisation brand, int number, String name, String description, DemoJourney.ChainWait done) {
         String gtin = Gtin.withCheck("0" + brand.prefixes() + "0000" + number).value();
         ProductForm form = new ProductForm(
                 gtin,
                 name,
-                "An invented product of the demo.",
+                description,
                 Map.of(),
                 List.of(),
                 List.of(),

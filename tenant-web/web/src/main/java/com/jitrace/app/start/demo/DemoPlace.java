@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param shown whether {@code /demo} serves it to clients on this machine; false for a public address, because a local proxy need not say that it
  * asks for others
- * @param parts whether suppliers and parts belong to the demo
+ * @param parts whether suppliers, parts and the distillery belong to the demo
  * @param packs whether a brand with the packs' examples does
  */
 public record DemoPlace(Path file, boolean shown, boolean parts, boolean packs) {}

@@ -26,10 +26,9 @@ public class DemoSeeding {
     private final DemoJourney journey;
     private final DemoParts parts;
     private final DemoPlace place;
-    private final DemoPacks packs;
+    private final DemoBrands brands;
     private final RequestContextController requests;
     private final DemoAccounts accounts;
-    private final DemoTiers tiers;
     private final DemoChain chain;
 
     @Inject
@@ -39,19 +38,17 @@ public class DemoSeeding {
             DemoJourney journey,
             DemoParts parts,
             DemoPlace place,
-            DemoPacks packs,
+            DemoBrands brands,
             RequestContextController requests,
             DemoAccounts accounts,
-            DemoTiers tiers,
             DemoChain chain) {
         this.chain = chain;
-        this.tiers = tiers;
         this.organisations = organisations;
         this.admission = admission;
         this.journey = journey;
         this.parts = parts;
         this.place = place;
-        this.packs = packs;
+        this.brands = brands;
         this.requests = requests;
         this.accounts = accounts;
     }
@@ -60,9 +57,7 @@ public class DemoSeeding {
     public void seed() {
         DemoFile demo = new DemoFile(place.file(), chain.origin());
         boolean lacksParts = place.parts() && demo.parts.isEmpty();
-        boolean lacksPacks = place.packs() && !packs.missing(demo).isEmpty();
-        boolean lacksTiers = place.parts() && DemoTiers.affectedBike(demo).isEmpty();
-        if (!demo.items.isEmpty() && !lacksParts && !lacksPacks && !lacksTiers) {
+        if (!demo.items.isEmpty() && !lacksParts && !brands.areMissing(demo)) {
             return;
         }
         boolean opened = requests.activate();
@@ -81,16 +76,7 @@ public class DemoSeeding {
                 demo.write();
                 LOG.log(Level.INFO, "demo suppliers and parts are ready");
             }
-            if (lacksPacks) {
-                packs.make(
-                        demo,
-                        admission.admitBrand("Example Industries", "industries.example", "9527310", chain),
-                        chain);
-            }
-            if (lacksTiers) {
-                tiers.make(demo, chain);
-                demo.write();
-            }
+            brands.makeMissing(demo, chain);
         } catch (RuntimeException e) {
             LOG.log(Level.SEVERE, "demo data could not be seeded; the next start tries again", e);
         } finally {

@@ -16,7 +16,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
-/** A distributor in Spain that never signs in. Half of its delivery is scanned in Poland, by people who type no place. */
+/** Distributors that never sign in. The wine brand's is in Spain, and half of its delivery is scanned in Poland, by people who type no place. */
 @ApplicationScoped
 class DemoSilentPartner {
     static final int FIRST_ITEM = 720;
@@ -42,23 +42,34 @@ class DemoSilentPartner {
 
     /** Call it as the brand's administrator. */
     void supply(OrganisationId brand, String ref, DemoJourney.ChainWait done) {
-        String party = partners.all(brand).stream()
-                .filter(known -> known.name().equals(NAME))
+        String party = partner(brand, NAME, "ES", done);
+        deliver(
+                brand,
+                party,
+                ref,
+                new ShipGoods(new Selection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1), party, Optional.empty())
+                        .with(new DespatchAdvice("PO-2291", "DN-80417", List.of())),
+                done);
+    }
+
+    /** The party of such a distributor, which is admitted unless it is there. */
+    String partner(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
+        return partners.all(brand).stream()
+                .filter(known -> known.name().equals(name))
                 .map(Partner::partyId)
                 .findFirst()
-                .orElseGet(() -> admit(brand, done));
-        DemoJourney.move(
-                brand,
-                movements.record(new ShipGoods(
-                                new Selection.Range(ref, FIRST_ITEM, FIRST_ITEM + ITEMS - 1), party, Optional.empty())
-                        .with(new DespatchAdvice("PO-2291", "DN-80417", List.of()))),
-                done);
+                .orElseGet(() -> admit(brand, name, places, done));
+    }
+
+    /** Ships goods of this batch, and confirms their delivery. */
+    void deliver(OrganisationId brand, String party, String ref, ShipGoods shipment, DemoJourney.ChainWait done) {
+        DemoJourney.move(brand, movements.record(shipment), done);
         done.until(() -> deliveries.confirm(party, ref).orElse(0L) > 0);
     }
 
-    private String admit(OrganisationId brand, DemoJourney.ChainWait done) {
+    private String admit(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
         AdmittingPartners.Outcome outcome = admitting.admit(
-                "", new PartnerForm(NAME, "", "", Preset.DISTRIBUTOR.name(), "ES", PartnerForm.USUAL_DAYS, false));
+                "", new PartnerForm(name, "", "", Preset.DISTRIBUTOR.name(), places, PartnerForm.USUAL_DAYS, false));
         if (!(outcome instanceof AdmittingPartners.Admitted partner)) {
             throw new IllegalStateException("the demo's silent partner was not admitted: " + outcome);
         }

@@ -45,6 +45,8 @@ public final class DemoTour {
         return Stream.of(
                 ofBrand("copy", "REPEATED", "alerts"),
                 ofBrand("diversion", "MISMATCH", "flows"),
+                ofDistillery("cities", DemoDistillery.DIVERTED, "flows"),
+                ofDistillery("gifts", DemoDistillery.GIFT, "alerts"),
                 ofBrand("recall", "RECALLED", "recalls"),
                 item("SOLD").map(item -> new Story("owner", path(item.url()), item.claimCode(), Optional.empty())),
                 DemoTiers.affectedBike(demo)
@@ -58,6 +60,13 @@ public final class DemoTour {
 
     private Optional<Story> ofBrand(String id, String state, String page) {
         return item(state).map(item -> new Story(id, path(item.url()), "", door("brand-admin", page)));
+    }
+
+    private Optional<Story> ofDistillery(String id, String state, String page) {
+        return demo.cities.stream()
+                .filter(item -> item.state().equals(state))
+                .findFirst()
+                .map(item -> new Story(id, path(item.url()), "", door(DemoDistillery.ADMIN, page)));
     }
 
     public List<Sample> samples() {

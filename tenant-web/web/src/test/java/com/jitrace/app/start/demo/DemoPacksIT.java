@@ -36,20 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoPacksIT {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    private static final class Settling implements DemoJourney.ChainWait {
-        @Override
-        public void untilFinal(OrganisationId organisation, long row) {
-            until(() -> the(Outbox.class).find(organisation, row).orElseThrow().state() == OutboxRow.State.FINAL);
-        }
-
-        /** On another thread, as in the product: jobs must not change the user of the demo's request. */
-        @Override
-        public void until(BooleanSupplier done) {
-            CompletableFuture.runAsync(APPLICATION::settleAndPublish).join();
-            assertThat(done.getAsBoolean()).isTrue();
-        }
-    }
-
     private static <T> T the(Class<T> type) {
         return APPLICATION.the(type);
     }

@@ -1,0 +1,67 @@
+package com.jitrace.app.start.demo;
+
+import java.util.List;
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Clock;
+import jakarta.inject.Inject;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.consumer.scananalysis.Source;
+import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.Addition;
+/** Three weeks of consumers' checks of the demo's baijiu: in each dealer's own city, diverted bottles in Shenzhen, and a few gifts. */
+@ApplicationScoped
+class DemoCityChecks {
+    /** Beijing, Shanghai, Xi'an, Wuhan and Hangzhou. */
+    static final List<String> GIFT_CITIES = List.of("CN-BJ", "CN-SH", "CN-6101", "CN-4201", "CN-3301");
+
+    private static final int AT_HOME = 20;
+    private static final int DIVERTED = 40;
+    private static final int DAYS = 21;
+
+    private final Verifying verifying;
+    private final StoringChecks storing;
+    private final Clock clock;
+
+    @Inject
+    DemoCityChecks(Verifying verifying, StoringChecks storing, Clock clock) {
+        this.verifying = verifying;
+        this.storing = storing;
+        this.clock = clock;
+    }
+
+    /** @param codes those of the distillery's batch */
+    void store(OrganisationId brand, List<String> codes) {
+        List<Check> checks = new ArrayList<>();
+        for (DemoDealer dealer : DemoDealer.ALL) {
+            for (int i = 0; i < AT_HOME; i++) {
+                checks.add(check(codes, dealer.firstBottle() + i, dealer.city()));
+            }
+        }
+        for (int i = 0; i < DIVERTED; i++) {
+            checks.add(check(codes, DemoDealer.SHANTOU.firstBottle() + AT_HOME + i, DemoDealer.SHENZHEN.city()));
+        }
+        for (int i = 0; i < GIFT_CITIES.size(); i++) {
+            checks.add(check(codes, DemoDealer.ZHENGZHOU.firstBottle() + AT_HOME + i, GIFT_CITIES.get(i)));
+        }
+        checks.sort(Comparator.comparingLong(Check::epochDay));
+        storing.store(brand, checks);
+    }
+
+    /** Each check comes from a network of its own. */
+    private Check check(List<String> codes, int bottle, String city) {
+        CheckLocation location = CheckLocation.located(List.of(city));
+        return new Check(
+                verifying.look(codes.get(bottle)).checked().orElseThrow(),
+                Duration.ofMillis(clock.millis()).toDays() - bottle % DAYS,
+                new Addition.Reader(location.region()),
+                "",
+                Source.of("2001:db8:" + Integer.toHexString(bottle) + "::1"),
+                location);
+    }
+}

@@ -1,0 +1,44 @@
+package com.jitrace.app.start.demo;
+
+import java.util.Set;
+import java.util.List;
+import jakarta.inject.Inject;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.account.Role;
+/** A Chinese brand whose dealers have cities as territories and never sign in. The Shantou dealer's bottles turn up in Shenzhen. */
+@ApplicationScoped
+class DemoDistillery {
+    static final String ADMIN = "baijiu-admin";
+    static final String DIVERTED = "DIVERTED";
+    static final String GIFT = "GIFT";
+
+    private final DemoAccounts accounts;
+    private final DemoDistilleryGoods goods;
+    private final DemoExport exports;
+    private final DemoCityChecks checks;
+
+    @Inject
+    DemoDistillery(DemoAccounts accounts, DemoDistilleryGoods goods, DemoExport exports, DemoCityChecks checks) {
+        this.accounts = accounts;
+        this.goods = goods;
+        this.exports = exports;
+        this.checks = checks;
+    }
+
+    void make(DemoFile demo, Organisation brand, DemoJourney.ChainWait done) {
+        accounts.open(demo, brand.id(), ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        accounts.open(demo, brand.id(), ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
+        String ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
+        List<String[]> rows = exports.lines(ADMIN, ref, accounts::as, done);
+        checks.store(brand.id(), rows.stream().map(row -> row[2]).toList());
+        accounts.issueKeys(demo);
+        list(demo, DIVERTED, rows.get(DemoDealer.SHANTOU.lastBottle()), DemoDealer.SHENZHEN.city());
+        list(demo, GIFT, rows.get(DemoDealer.ZHENGZHOU.lastBottle()), DemoCityChecks.GIFT_CITIES.getFirst());
+        demo.write();
+    }
+
+    private static void list(DemoFile demo, String state, String[] row, String checkedIn) {
+        demo.cities.add(new DemoFile.Item(state, row[3] + "?near=" + checkedIn, row[1], row[2], row[4]));
+    }
+}
