@@ -147,25 +147,7 @@ class SimulatedQuarterIT {
 
     private Check answer(Session session, SimulatedMarket.Scan scan) {
         ItemFacts facts = facts(session, scan);
-        VerdictRules rules = VerdictRules.of(facts, CheckLocation.named(scan.typed()));
-        String colour = Variant.of(new Verdict(
-                        rules.state(),
-                        "",
-                        Optional.empty(),
-                        "",
-                        "",
-                        Optional.empty(),
-                        rules.reasons(),
-                        facts.journey(),
-                        List.of(),
-                        facts.sale(),
-                        Optional.empty(),
-                        PlaceComparison.of(facts, CheckLocation.named(scan.typed())),
-                        facts.standing(),
-                        facts.record(),
-                        facts.label(),
-                        PackReasons.NONE))
-                .colour();
+        String colour = SimulatedVerdicts.colour(facts, CheckLocation.named(scan.typed()));
         honestWarnings += scan.honest() && (colour.equals("amber") || colour.equals("red")) ? 1 : 0;
         assertThat(colour.equals("green")
                         && (facts.history().checks() >= 10 || facts.way().isGone()))
