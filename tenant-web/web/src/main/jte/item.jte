@@ -93,7 +93,7 @@
     <p><a href="/?lang=${text.language().tag()}" data-testid="another">${text.say("page.another")}</a></p>
   </section>
 </main>
-@if(page.isPlaceAsked() && page.place().isLocating())
-  <script src="/static/locate.js" nonce="${parts.nonce()}" defer="defer"></script>
+@if(page.isPlaceAsked() && !page.place().isGiven())
+  <script type="module" src="/static/locate.js?v=${parts.hash("locate.js").substring(0, 8)}" nonce="${parts.nonce()}"></script>
 @endif
 `)

@@ -16,7 +16,16 @@
           <circle cx="${point.x()}" cy="${point.y()}" r="${map.radius()}" />
           <text x="${point.x()}" y="${point.y()}" dx="${map.offset()}" font-size="${map.letters()}">${point.steps()}</text>
         @endfor
+        @for(var marker : map.markers())
+          <path class="${marker.kind()}" d="${map.shape(marker)}" stroke-width="${map.stroke()}" />
+          <text x="${marker.x()}" y="${marker.y()}" dy="${map.labelOffset(marker)}" font-size="${map.letters()}">${marker.name()}</text>
+        @endfor
       </svg>
+      <ul class="marks key" data-testid="legend">
+        @for(var line : page.journeySection().legend())
+          <li><span class="${line.kind()}" aria-hidden="true">${line.sign()}</span>${line.words()}</li>
+        @endfor
+      </ul>
       <p class="soft">${text.say("journey.map.words")}</p>
     @endfor
     <ol class="journey">

@@ -1,14 +1,12 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 !{var text = page.text();}
 !{var place = page.place();}
-!{var regions = place.regions();}
+!{var provinces = place.provinces();}
+!{var cities = place.cities();}
 !{var candidates = place.candidates();}
 <details open="${place.isOpen()}" id="place">
   <summary data-testid="check-place">${text.say("place.title")}</summary>
-  @if(!place.chosen().isEmpty())
-    <p data-testid="chosen">${text.say("place.chosen", place.chosen())}</p>
-  @endif
-  <p class="soft" id="own-place">${text.say("place.why")}</p>
+  <p id="unlocated" class="step look" tabindex="-1" hidden="hidden" data-testid="unlocated">${text.say("locate.failed")}</p>
   @if(!candidates.isEmpty())
     <p class="look">${text.say("place.candidates")}</p>
     <ul class="links" data-testid="candidates">
@@ -18,8 +16,15 @@
     </ul>
   @endif
   @if(place.isNothingFound())
-    <p class="look" data-testid="place-nothing">${text.say("place.nothing", place.typed())}</p>
+    <p class="look" data-testid="place-nothing">${text.say("place.not-found", place.typed())}</p>
   @endif
+  <form method="get" action="${page.path()}#place" class="offer">
+    <label for="city">${text.say("place.label")}</label>
+    @template.kept(page)
+    <input id="city" name="city" type="text" required="required" maxlength="80" autocomplete="address-level2" value="${place.typed()}"
+        data-testid="city" />
+    <button type="submit" data-testid="city-go">${text.say("place.offer.go")}</button>
+  </form>
   @if(place.isByCountry())
     <form method="get" action="${page.path()}#place">
       <label for="country">${text.say("place.country")}</label>
@@ -31,40 +36,26 @@
       </select>
       <button type="submit" data-testid="country-go">${text.say("place.next")}</button>
     </form>
-  @endif
-  @if(!regions.isEmpty())
-    <form method="get" action="${page.path()}">
-      <label for="region">${text.say("place.region", place.countryName())}</label>
+  @elseif(!provinces.isEmpty())
+    <form method="get" action="${page.path()}#place">
       @template.kept(page)
-      <select id="region" name="region" required="required" data-testid="region">
-        <option value="${place.country()}">${text.say("place.whole-country", place.countryName())}</option>
-        @for(var one : regions)
-          <option value="${one.code()}">${one.name()}</option>
-        @endfor
-      </select>
-      <button type="submit" data-testid="region-go">${text.say("place.go")}</button>
+      <fieldset class="places" data-testid="provinces"><legend>${text.say("place.region", place.countryName())}</legend>
+@for(var one : provinces)<button name="province" value="${one.code()}">${one.name()}</button>@endfor
+      </fieldset>
     </form>
-  @endif
-  <form method="get" action="${page.path()}#place">
-    <label for="city">${text.say("place.label")}</label>
-    @template.kept(page)
-    <input id="city" name="city" type="text" required="required" maxlength="80" autocomplete="address-level2" value="${place.typed()}"
-        data-testid="city" />
-    <button type="submit" data-testid="city-go">${text.say("place.go")}</button>
-  </form>
-  @if(place.isLocating())
-    <div class="step" data-testid="locating">
-      <p>${text.say("locate.why")}</p>
-      <p class="choice"><button type="button" id="locate" hidden="hidden" data-link="${place.regionLink()}"
-          data-lang="${text.language().tag()}" data-wait="${text.say("locate.wait")}" data-refused="${text.say("locate.refused")}"
-          data-nowhere="${text.say("locate.nowhere")}" data-found="${text.say("locate.found")}"
-          data-testid="locate">${text.say("locate.go")}</button></p>
-      <noscript><p>${text.say("locate.noscript")}</p></noscript>
-      <p id="located" role="status" class="look"></p>
-      <ul id="located-links" class="links" data-testid="located"></ul>
-    </div>
+    <p class="ways"><a href="${place.wholeLink()}">${text.say("place.whole-country", place.countryName())}</a><a
+        href="${place.countriesLink()}" data-testid="place-list">${text.say("place.other-country")}</a></p>
+  @elseif(!cities.isEmpty())
+    <form method="get" action="${page.path()}">
+      @template.kept(page)
+      <fieldset class="places" data-testid="cities"><legend>${text.say("place.city", place.provinceName())}</legend>
+@for(var one : cities)<button name="division" value="${one.code()}">${one.name()}</button>@endfor
+      </fieldset>
+    </form>
+    <p class="ways"><a href="${place.wholeLink()}">${text.say("place.whole-region", place.provinceName())}</a><a
+        href="${place.provincesLink()}" data-testid="place-list">${text.say("place.other-region")}</a></p>
   @else
-    <p><a href="${place.locateLink()}" data-testid="use-location">${text.say("locate.go")}</a></p>
+    <p><a href="${place.provincesLink()}" data-testid="place-list">${text.say("place.list")}</a></p>
   @endif
-  <p><a href="${place.listLink()}" data-testid="place-list">${text.say("place.list")}</a></p>
+  <p class="soft" id="own-place">${text.say("place.why")}</p>
 </details>

@@ -25,14 +25,8 @@
   @for(var note : page.notes())
     <p class="note" data-testid="note">${note}</p>
   @endfor
-  @if(card.isPlaceOffered())
-    <form class="note offer" method="get" action="${page.path()}#place">
-      <label for="offer">${text.say("place.offer")}</label>
-      @template.kept(page)
-      <input id="offer" name="city" type="text" required="required" maxlength="80" autocomplete="address-level2" data-testid="offer" />
-      <button type="submit" data-testid="offer-go">${text.say("place.offer.go")}</button>
-      <a href="#own-place">${text.say("place.offer.why")}</a>
-    </form>
+  @if(page.isPlaceAsked())
+    @template.comparison(page)
   @endif
   @if(page.state().equals("UNAVAILABLE"))
     <a class="button" href="${card.again()}" data-testid="again">${text.say("m.again")}</a>

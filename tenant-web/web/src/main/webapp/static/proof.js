@@ -2,7 +2,7 @@
 (() => {
   const {nonce} = document.currentScript, panel = document.getElementById('check'), {dataset} = panel;
   const result = document.getElementById('check-result'), list = document.getElementById('check-steps');
-  const SIGNS = {ok: '✓', no: '✗', none: '—'}, AGAIN_AFTER_MILLIS = 1500;
+  const SIGNS = {ok: '✓', no: '✗', none: '—'}, AGAIN_AFTER_MILLIS = 1500, PLACE = ['region', 'division', 'near'];
 
   // a module is let in by its hash and this page's nonce; what it exports is asked for afterwards
   const load = (address, integrity) => new Promise((done, failed) => {
@@ -30,10 +30,10 @@
 
   async function once(verifier) {
     const {verify, held} = verifier;
-    const region = new URLSearchParams(location.search).get('region');
+    const place = new URLSearchParams([...new URLSearchParams(location.search)].filter(([name]) => PLACE.includes(name))).toString();
     const {genesis} = await json('/chain/genesis');
     const answer = await json(location.pathname + '?format=json&lang=' + document.documentElement.lang
-      + (region ? '&region=' + encodeURIComponent(region) : ''));
+      + (place && '&' + place));
     // while the database fails, an answer has neither item nor proof
     if (!answer.item && !answer.proof && !['UNKNOWN', 'MISTYPED'].includes(answer.state)) throw Error('no proof at present');
     // a serial that leads to no item has no proof, which is not a wrong one

@@ -73,7 +73,7 @@ export async function confirmPurchase(screen, view, inner, above) {
   const today = new Date(view.now).toLocaleDateString('sv');
   const send = ({ region, city }, data) => register(screen, view, { inner, region, city, day: data.get('day') });
   const more = [field('day', { type: 'date', value: today, min: view.firstDay, max: today }), aside('claim.public'), aside(price)];
-  screen.show(above, card('claim.where', aside('claim.word-only'), await placeForm(send, more)));
+  screen.show(above, card('claim.where', aside('claim.word-only'), await placeForm(send, more, view.country)));
 }
 
 export async function claim(screen, code, receipt) {

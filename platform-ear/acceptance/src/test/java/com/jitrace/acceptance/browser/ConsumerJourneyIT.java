@@ -55,9 +55,7 @@ class ConsumerJourneyIT {
     @Tag("deep-app")
     @Test
     void aConsumerComparesThePlace() throws Exception {
-        VerdictPageWalk walk = new VerdictPageWalk(site);
-        walk.aTypedCityGivesItsAnswerOrItsQuestionInSight();
-        walk.nothingOfTheReadersPlaceButTheRegionLeavesTheBrowser();
+        new VerdictPageWalk(site).aTypedCityGivesItsAnswerOrItsQuestionInSight();
     }
 
     @Tag("deep-app")

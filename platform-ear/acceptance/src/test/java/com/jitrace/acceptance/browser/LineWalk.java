@@ -64,7 +64,7 @@ record LineWalk(FreshBrand site, List<String[]> labels) {
             assertThat(verdict).containsText("Tap the tag");
             phone.open(link).page().reload();
             assertThat(verdict).containsText("signed this tap (no. 1)");
-            phone.type("offer", "Hamburg").tap("offer-go");
+            phone.tap("choose-city").type("city", "Hamburg").tap("city-go");
             assertThat(verdict).hasAttribute("data-state", "MATCH");
             phone.tap("languages", "language-zh-CN");
             assertThat(verdict).containsText("本次感应（第 1 次）");

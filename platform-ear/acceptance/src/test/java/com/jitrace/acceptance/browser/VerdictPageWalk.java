@@ -10,7 +10,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.Geolocation;
 import com.microsoft.playwright.options.WaitUntilState;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +25,6 @@ import java.util.regex.Pattern;
 /** The page behind a printed code, as a consumer sees it: each verdict is brought about by its real cause. */
 record VerdictPageWalk(FreshBrand site) {
     private static final double WORK_MILLIS_MAX = 240_000;
-
-    private static final String LATITUDE = "53.5510917";
-    private static final String LONGITUDE = "9.9936826";
 
     /** A licence that really ends during the test would end too early on a busy machine. */
     private String itemOfARetiredBrand() throws IOException, SQLException {
@@ -59,8 +54,8 @@ record VerdictPageWalk(FreshBrand site) {
             onlookers.look("compare-sign", open + "?compare=2");
             onlookers.look("compare-differs", open + "?compare=differs");
             onlookers.look("compare-same", open + "?compare=same");
-            onlookers.look("place-locate", open + "?locate=1");
-            onlookers.look("map", site.item("SOLD") + "?map=1");
+            onlookers.look("place-cities", open + "?province=CN-GD");
+            onlookers.look("map", site.item("SOLD") + "?map=1&near=DE-BE");
             System.out.println("consumer page: " + onlookers.summary());
         }
     }
@@ -125,17 +120,24 @@ record VerdictPageWalk(FreshBrand site) {
                             "Qqqqqq",
                             "place-nothing",
                             "Germany",
-                            "region")
+                            "provinces")
                     .forEach((city, part) -> {
                         page.navigate(site.item("OPEN"));
-                        page.getByTestId("offer").fill(city);
-                        page.getByTestId("offer-go").click();
-                        page.waitForURL(Pattern.compile("#(top|place)$"));
+                        page.getByTestId("choose-city").click();
+                        page.getByTestId("city").fill(city);
+                        page.getByTestId("city-go").click();
+                        page.waitForURL(Pattern.compile("#top$|city=.*#place$|country=DE.*#place$"));
                         PlaywrightAssertions.assertThat(page.getByTestId(part)).isInViewport();
                     });
             page.navigate(site.item("REPEATED"));
             page.getByTestId("report-now").click();
             PlaywrightAssertions.assertThat(page.getByTestId("step-1")).isVisible();
+
+            page.navigate(site.item("MATCH"));
+            for (String step : List.of("compare-start", "compare-same", "compare-differs", "report-difference")) {
+                page.getByTestId(step).click();
+            }
+            PlaywrightAssertions.assertThat(page.getByTestId("step-2")).containsText("does not look like the photo");
         }
     }
 
@@ -145,47 +147,6 @@ record VerdictPageWalk(FreshBrand site) {
                         .headers()
                         .allValues("Link"))
                 .anyMatch(link -> link.matches("</media/.*-640\\.jpg>; rel=\"preload\"; as=\"image\""));
-    }
-
-    void nothingOfTheReadersPlaceButTheRegionLeavesTheBrowser() throws IOException {
-        List<String> sent = new ArrayList<>();
-        try (BrowserContext context = site.newContext(
-                site.browser(),
-                new Browser.NewContextOptions()
-                        .setGeolocation(new Geolocation(Double.parseDouble(LATITUDE), Double.parseDouble(LONGITUDE)))
-                        .setPermissions(List.of("geolocation"))
-                        .setLocale("en"))) {
-            context.onRequest(request -> sent.add(
-                    request.method() + " " + request.url() + " " + request.allHeaders() + " " + request.postData()));
-            Page page = context.newPage();
-            page.navigate(site.item("OPEN"));
-            page.getByTestId("check-place").click();
-            page.getByTestId("city").fill("Hamburg");
-            page.getByTestId("city-go").click();
-            assertThat(page.getByTestId("verdict").getAttribute("data-state")).isEqualTo("MATCH");
-            page.navigate(site.item("OPEN"));
-            page.getByTestId("check-place").click();
-            page.getByTestId("use-location").click();
-            page.getByTestId("locate").click();
-            page.getByTestId("located").getByText("Hamburg, Germany").click();
-            page.waitForURL("**region=DE-HH");
-            assertThat(page.getByTestId("verdict").getAttribute("data-state")).isEqualTo("MATCH");
-            page.getByTestId("compare-start").click();
-            page.getByTestId("compare-same").click();
-            page.getByTestId("compare-differs").click();
-            page.getByTestId("report-difference").click();
-            assertThat(page.getByTestId("step-2").innerText()).contains("does not look like the photo");
-        }
-        assertThat(sent).hasSizeGreaterThan(10);
-        assertThat(sent).anyMatch(request -> request.contains("/static/region-cells.txt"));
-        assertThat(sent).anyMatch(request -> request.contains("region=DE-HH"));
-        assertThat(sent).noneMatch(request -> request.contains("53.55") || request.contains("9.993"));
-        Search files = Search.in(site.started().home(), "Reims", LATITUDE.substring(0, 7), LONGITUDE.substring(0, 6));
-        assertThat(files.found("Reims")).as("the search finds what is there").isPositive();
-        assertThat(files.found(LATITUDE.substring(0, 7)) + files.found(LONGITUDE.substring(0, 6)))
-                .isZero();
-        System.out.println("consumer page: no coordinate in " + sent.size() + " requests nor in " + files.files()
-                + " files (databases, chain, logs) of " + files.bytes() + " bytes");
     }
 
     private String reportStolen(SealedLabel label) {

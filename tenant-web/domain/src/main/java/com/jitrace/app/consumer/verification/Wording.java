@@ -87,11 +87,6 @@ public final class Wording {
         return new PlaceWording(verdict, text);
     }
 
-    /** Whether the consumer's place is all that a green answer lacks. */
-    public boolean isOnlyPlaceOpen() {
-        return variant.equals(Variant.ON_RECORD) && !verdict.packs().adviseAgainst();
-    }
-
     public boolean isMeantForOtherRegion() {
         return List.of(Variant.OTHER_REGION, Variant.OTHER_MARKET).contains(variant);
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.PackContent;
+import com.jitrace.app.consumer.verification.PlaceWording;
 import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
@@ -10,7 +11,7 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.ShownSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.Translation;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,24 +32,28 @@ public final class ItemPage {
     private final BrandContent brand;
     private final Optional<Translation> productWords;
     private final List<Shown> pictures;
+    private final Optional<LastPosition> lastPosition;
 
     ItemPage(Verdict verdict, PageRequest asked, PackContent packs, BrandContent brand) {
+        this(verdict, asked, packs, brand, Optional.empty());
+    }
+
+    ItemPage(
+            Verdict verdict,
+            PageRequest asked,
+            PackContent packs,
+            BrandContent brand,
+            Optional<LastPosition> lastPosition) {
+        this.lastPosition = lastPosition;
         this.brand = brand;
         this.verdict = verdict;
         this.text = asked.text();
         this.wording = new Wording(verdict, text);
         this.asked = asked;
-        this.place = new ReaderPlaceForm(asked, lastCountry(verdict));
+        this.place = new ReaderPlaceForm(asked, verdict.comparison().country());
         this.packs = packs;
         this.productWords = verdict.productAsReleased().map(sheet -> sheet.words(text));
         this.pictures = describePictures();
-    }
-
-    private static String lastCountry(Verdict verdict) {
-        return verdict.events().stream()
-                .map(ItemEvent::country)
-                .filter(country -> !country.isEmpty())
-                .reduce("", (earlier, later) -> later);
     }
 
     public record Fact(String label, String value) {}
@@ -229,9 +234,13 @@ public final class ItemPage {
                 && !(pictures().isEmpty() && signs().isEmpty());
     }
 
-    /** Whether the consumer's place can change this answer. */
+    /** Whether the consumer's place can be compared with those of the item. */
     public boolean isPlaceAsked() {
-        return PLACE_MATTERS.contains(verdict.state()) && verdict.owner().isEmpty();
+        return PLACE_MATTERS.contains(verdict.state()) && wording.places().isComparable();
+    }
+
+    public PlaceWording placeWords() {
+        return wording.places();
     }
 
     public VerdictCard card() {
@@ -264,7 +273,7 @@ public final class ItemPage {
     }
 
     public JourneySection journeySection() {
-        return new JourneySection(verdict, text, wording, asked, packs.stepLabels());
+        return new JourneySection(verdict, text, wording, asked, packs.stepLabels(), lastPosition);
     }
 
     public ProofSection proofSection() {

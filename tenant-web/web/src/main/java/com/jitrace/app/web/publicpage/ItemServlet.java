@@ -5,7 +5,6 @@ import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.limit.Busy;
@@ -102,11 +101,7 @@ public class ItemServlet extends HttpServlet {
             throws ServletException, IOException {
         Visit visit = visit(request);
         Address address = asked.address();
-        Verdict verdict = scans.check(
-                address.gtin(),
-                address.serial(),
-                CheckLocation.named(asked.region().orElse("")),
-                visit);
+        Verdict verdict = scans.check(address.gtin(), address.serial(), asked.location(), visit);
         if (verdict.state() == State.UNKNOWN
                 && !verdict.isGuessable()
                 && guesses.turnedAway(request, response, address)) {

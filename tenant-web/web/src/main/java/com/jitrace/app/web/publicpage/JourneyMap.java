@@ -2,65 +2,128 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Divisions;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The journey on a map of the world: one point for each region, in the units of {@code /static/land.svg} (four per degree, plate carrée). The list
+ * The journey on a map of the world: one point for each city or region, in the units of {@code /static/land.svg} (four per degree, plate carrée). The list
  * of the journey has the same content in words.
  */
 public final class JourneyMap {
     private static final double UNITS_PER_DEGREE = 4;
     private static final double WORLD_WIDTH = 360 * UNITS_PER_DEGREE;
     private static final double WORLD_HEIGHT = 180 * UNITS_PER_DEGREE;
-    private static final double MARGIN = 8 * UNITS_PER_DEGREE;
-    private static final double WIDTH_MIN = 36 * UNITS_PER_DEGREE;
+    private static final double MARGIN_MIN = 1.5 * UNITS_PER_DEGREE;
+    private static final double MARGIN_SHARE = 0.2;
+    private static final double WIDTH_MIN = 12 * UNITS_PER_DEGREE;
 
     private final List<Point> points;
+    private final List<Marker> markers;
 
-    private JourneyMap(List<Point> points) {
+    private JourneyMap(List<Point> points, List<Marker> markers) {
+        this.markers = List.copyOf(markers);
         this.points = List.copyOf(points);
     }
 
-    /** A region of the journey, with the numbers of its events. */
+    /** A place of the journey, with the numbers of its events. */
     public record Point(String x, String y, String steps) {}
 
-    static JourneyMap of(List<Verdict.Step> journey) {
+    /** What the map shows beside the steps. The style sheet uses the names. */
+    public enum Kind {
+        /** An area for which the item was shipped. */
+        TO,
+        /** The last position of an ended transport. */
+        GPS,
+        YOU
+    }
+
+    record Place(Kind kind, String area, String name) {}
+
+    public record Marker(Kind kind, String x, String y, String name) {}
+
+    static JourneyMap of(List<Verdict.Step> journey, List<Place> further) {
         Map<String, List<Integer>> steps = new LinkedHashMap<>();
         for (int i = 0; i < journey.size(); i++) {
-            String region = journey.get(i).event().region();
-            if (!region.isEmpty()) {
-                steps.computeIfAbsent(region, r -> new ArrayList<>()).add(i + 1);
+            String area = journey.get(i).area();
+            if (!area.isEmpty()) {
+                steps.computeIfAbsent(Divisions.city(area), any -> new ArrayList<>())
+                        .add(i + 1);
             }
         }
         List<Point> points = new ArrayList<>();
-        steps.forEach((region, numbers) -> Cities.centre(region)
-                .ifPresent(place -> points.add(new Point(
-                        unit((place.longitude() + 180) * UNITS_PER_DEGREE),
-                        unit((90 - place.latitude()) * UNITS_PER_DEGREE),
+        steps.forEach((area, numbers) -> Divisions.centre(area)
+                .ifPresent(centre -> points.add(new Point(
+                        x(centre),
+                        y(centre),
                         numbers.stream().map(String::valueOf).collect(Collectors.joining(", "))))));
-        return new JourneyMap(points);
+        return new JourneyMap(
+                points,
+                further.stream()
+                        .flatMap(place -> Divisions.centre(place.area()).stream()
+                                .map(centre -> new Marker(place.kind(), x(centre), y(centre), place.name())))
+                        .toList());
+    }
+
+    private static String x(Cities.Point point) {
+        return unit((point.longitude() + 180) * UNITS_PER_DEGREE);
+    }
+
+    private static String y(Cities.Point point) {
+        return unit((90 - point.latitude()) * UNITS_PER_DEGREE);
     }
 
     public List<Point> points() {
         return points;
     }
 
-    /** The part of the map with all points, twice as wide as high. */
+    public List<Marker> markers() {
+        return markers;
+    }
+
+    /** The part of the map with all points and markers, twice as wide as high. */
     public String viewBox() {
-        double left = min(true) - MARGIN;
-        double top = min(false) - MARGIN;
-        double width = Math.max(WIDTH_MIN, max(true) + MARGIN - left);
-        double height = Math.max(WIDTH_MIN / 2, max(false) + MARGIN - top);
-        double wide = Math.min(WORLD_WIDTH, Math.max(width, 2 * height));
+        DoubleSummaryStatistics across = extent(Point::x, Marker::x);
+        DoubleSummaryStatistics down = extent(Point::y, Marker::y);
+        double wide = Math.clamp(Math.max(withMargins(across), 2 * withMargins(down)), WIDTH_MIN, WORLD_WIDTH);
         double high = wide / 2;
-        double x = Math.max(0, Math.min(WORLD_WIDTH - wide, (min(true) + max(true)) / 2 - wide / 2));
-        double y = Math.max(0, Math.min(WORLD_HEIGHT - high, (min(false) + max(false)) / 2 - high / 2));
+        double x = Math.clamp((across.getMin() + across.getMax() - wide) / 2, 0, WORLD_WIDTH - wide);
+        double y = Math.clamp((down.getMin() + down.getMax() - high) / 2, 0, WORLD_HEIGHT - high);
         return String.join(" ", unit(x), unit(y), unit(wide), unit(high));
+    }
+
+    private DoubleSummaryStatistics extent(Function<Point, String> ofPoint, Function<Marker, String> ofMarker) {
+        return Stream.concat(points.stream().map(ofPoint), markers.stream().map(ofMarker))
+                .mapToDouble(Double::parseDouble)
+                .summaryStatistics();
+    }
+
+    private static double withMargins(DoubleSummaryStatistics extent) {
+        double length = extent.getMax() - extent.getMin();
+        return length + 2 * Math.max(MARGIN_MIN, length * MARGIN_SHARE);
+    }
+
+    /** A marker's outline: a ring around the destination, a square for the position, a triangle for the consumer. */
+    public String shape(Marker marker) {
+        double size = wide() / 40;
+        String outline = switch (marker.kind()) {
+            case TO -> "m-%1$s 0a%1$s %1$s 0 1 0 %2$s 0a%1$s %1$s 0 1 0-%2$s 0".formatted(unit(size), unit(2 * size));
+            case GPS -> "m-%1$s-%1$sh%2$sv%2$sh-%2$sz".formatted(unit(size / 2), unit(size));
+            case YOU -> "m0-%1$sl%1$s %2$sh-%3$sz".formatted(unit(size), unit(1.7 * size), unit(2 * size));
+        };
+        return "M" + marker.x() + " " + marker.y() + outline;
+    }
+
+    /** The consumer's name is below its marker and the others are above, because they are often close. */
+    public String labelOffset(Marker marker) {
+        return unit(wide() / 19 * (marker.kind() == Kind.YOU ? 1 : -1));
     }
 
     /** The line between the points, in the order of the journey. */
@@ -77,7 +140,7 @@ public final class JourneyMap {
     }
 
     public String letters() {
-        return unit(wide() / 22);
+        return unit(wide() / 26);
     }
 
     /** Distance of a label from its point. */
@@ -89,19 +152,7 @@ public final class JourneyMap {
         return Double.parseDouble(viewBox().split(" ")[2]);
     }
 
-    private double min(boolean across) {
-        return points.stream().mapToDouble(point -> value(point, across)).min().orElse(0);
-    }
-
-    private double max(boolean across) {
-        return points.stream().mapToDouble(point -> value(point, across)).max().orElse(0);
-    }
-
-    private static double value(Point point, boolean across) {
-        return Double.parseDouble(across ? point.x() : point.y());
-    }
-
     private static String unit(double value) {
-        return String.format(Locale.ROOT, "%.1f", value);
+        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -1,9 +1,13 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.PlaceWording;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -22,8 +26,16 @@ public final class JourneySection {
     private final Wording wording;
     private final PageRequest asked;
     private final Map<String, String> stepLabels;
+    private final Optional<LastPosition> lastPosition;
 
-    JourneySection(Verdict verdict, Texts text, Wording wording, PageRequest asked, Map<String, String> stepLabels) {
+    JourneySection(
+            Verdict verdict,
+            Texts text,
+            Wording wording,
+            PageRequest asked,
+            Map<String, String> stepLabels,
+            Optional<LastPosition> lastPosition) {
+        this.lastPosition = lastPosition;
         this.stepLabels = stepLabels;
         this.verdict = verdict;
         this.text = text;
@@ -95,23 +107,52 @@ public final class JourneySection {
 
     /** The map, if it was requested and has points. */
     public List<JourneyMap> map() {
-        return asked.shown().contains(PageRequest.Extra.MAP)
-                ? Stream.of(JourneyMap.of(verdict.journey()))
+        return asked.map()
+                ? Stream.of(JourneyMap.of(verdict.journey(), furtherPlaces()))
                         .filter(map -> !map.points().isEmpty())
                         .toList()
                 : List.of();
     }
 
+    /** A line that explains a marker of the map. */
+    public record Legend(JourneyMap.Kind kind, String sign, String words) {}
+
+    public List<Legend> legend() {
+        List<Legend> lines = new ArrayList<>();
+        if (!verdict.comparison().destination().isEmpty()) {
+            lines.add(new Legend(JourneyMap.Kind.TO, "◯", wording.places().shipment()));
+        }
+        lastPosition.ifPresent(last -> lines.add(new Legend(
+                JourneyMap.Kind.GPS,
+                "□",
+                text.say(
+                        "journey.gps",
+                        wording.place(last.city()),
+                        wording.day(TimeZones.day(last.takenAt(), Areas.region(last.city())))))));
+        if (!verdict.place().isEmpty()) {
+            lines.add(new Legend(JourneyMap.Kind.YOU, "▲", wording.places().ofConsumer()));
+        }
+        return lines;
+    }
+
+    /** Only the nearest destination and the consumer have their names on the map, where more would cover each other. */
+    private List<JourneyMap.Place> furtherPlaces() {
+        List<JourneyMap.Place> places = new ArrayList<>();
+        verdict.comparison().destination().stream()
+                .limit(PlaceWording.DESTINATIONS_NAMED_MAX)
+                .forEach(area -> places.add(new JourneyMap.Place(
+                        JourneyMap.Kind.TO, area, places.isEmpty() ? Regions.shortName(area, text.language()) : "")));
+        lastPosition.ifPresent(last -> places.add(new JourneyMap.Place(JourneyMap.Kind.GPS, last.city(), "")));
+        if (!verdict.place().isEmpty()) {
+            places.add(new JourneyMap.Place(
+                    JourneyMap.Kind.YOU, verdict.place(), Regions.shortName(verdict.place(), text.language())));
+        }
+        return places;
+    }
+
     /** The key of what has to be said about a step. */
     static Optional<String> remark(List<Verdict.Step> steps, int at) {
-        boolean takenBack = steps.get(at).event().act().equals("ship")
-                && at + 1 < steps.size()
-                && steps.get(at + 1).event().act().equals("correct")
-                && steps.get(at + 1)
-                        .event()
-                        .author()
-                        .equals(steps.get(at).event().author());
-        return takenBack
+        return Verdict.Step.isTakenBack(steps, at)
                 ? Optional.of("journey.taken-back")
                 : Optional.of("journey.one-sided").filter(key -> isOneSided(steps, at));
     }

@@ -29,7 +29,7 @@ public class LinkAnswers {
     static final String LINKSET = "application/linkset+json";
     private static final String CONTEXT = "/static/linkset-context.jsonld";
     private static final List<String> ALL = List.of("all", "linkset");
-    private static final List<String> OUR_KEYS = List.of("linkType", "region", "format", "lang");
+    private static final List<String> OUR_KEYS = List.of("linkType", "region", "division", "near", "format", "lang");
     private static final int TEMPORARY_REDIRECT = 307;
 
     private final Linking linking;

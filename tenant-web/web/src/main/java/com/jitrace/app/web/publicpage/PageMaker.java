@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
 @ApplicationScoped
@@ -51,7 +52,8 @@ class PageMaker {
                                         .filter(item -> !verdict.inside().isEmpty())
                                         .map(partPassports::of)
                                         .orElse(Map.of())),
-                brands.of(verdict, asked.text()));
+                brands.of(verdict, asked.text()),
+                asked.map() ? brands.lastPosition(verdict) : Optional.empty());
     }
 
     /** The page of a sample, with what the signed-in brand has typed. */

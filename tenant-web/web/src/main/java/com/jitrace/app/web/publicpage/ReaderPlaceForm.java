@@ -1,99 +1,96 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.text.Language;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** Asks a consumer for a place without a script: a city or region by its name, or a country and then one of its regions. */
+/** Asks a consumer for a place without a script: by its name, or from the lists of countries, provinces and cities. */
 public final class ReaderPlaceForm {
-    private static final int CANDIDATES_MAX = 8;
+    /** A longer list comes only on request, to keep the page small. */
+    private static final int PROVINCES_UNASKED_MAX = 60;
 
     private final PageRequest asked;
     private final String likelyCountry;
-    private final Map<String, String> found;
+    private final List<String> found;
 
-    /** @param itemsCountry ISO 3166-1 country in which the item was last recorded, or ""; its places are offered first */
+    /** @param itemsCountry ISO 3166-1 country in which the item should be, or ""; its places are offered first */
     ReaderPlaceForm(PageRequest asked, String itemsCountry) {
         this.asked = asked;
         this.likelyCountry = itemsCountry.isEmpty() && asked.language().equals(Language.CHINESE) ? "CN" : itemsCountry;
-        this.found = asked.city().map(typed -> found(typed, asked)).orElse(Map.of());
+        this.found =
+                asked.city().map(typed -> new TypedCity(typed).candidates()).orElse(List.of());
     }
 
     /** A possible place, with the address of the page for it. */
     public record Candidate(String name, String link) {}
 
-    /** The address for the place when the typed text names only one, or one far larger than its namesakes. A redirect would keep the form's anchor, so it has its own. */
+    /** The address for the place when nothing is left to choose. A redirect would keep the form's anchor, so it has its own. */
     Optional<String> onlyOne() {
-        if (asked.city().isEmpty() || asked.region().isPresent()) {
+        if (isGiven()) {
             return Optional.empty();
         }
-        // a country, or a text like "Paris, France"
-        Optional<String> whole =
-                new TypedPlace(typed(), "").certain().filter(place -> Countries.known(place) || found.isEmpty());
-        if (whole.isPresent()) {
-            return whole.map(place -> Regions.of(place, asked.language()).isEmpty()
-                    ? asked.forRegion(place) + "#top"
-                    : asked.forCountry(place));
-        }
-        return new TypedPlace(typed(), "")
-                .certain()
-                .filter(region -> found.size() == 1)
-                .or(this::dominant)
-                .map(region -> asked.forRegion(region) + "#top");
+        return asked.province()
+                .filter(province -> cities().isEmpty())
+                .or(() -> asked.city().flatMap(typed -> new TypedCity(typed).area()))
+                .map(area -> hasProvinces(area) ? asked.forCountry(area) : link(area) + "#top");
     }
 
-    /** Not where a country or another region has the name too, like Washington. A part of a region, like the département Paris, has no cities of its own. */
-    private Optional<String> dominant() {
-        List<String> regions =
-                Regions.named(typed()).stream().filter(Cities::existIn).toList();
-        return Cities.dominantRegion(typed())
-                .filter(region -> regions.isEmpty() || regions.contains(region))
-                .filter(region ->
-                        Countries.named(typed()).map(region::startsWith).orElse(true));
+    private boolean hasProvinces(String area) {
+        return Countries.known(area)
+                && !PlaceLists.provinces(area, asked.language()).isEmpty();
     }
 
-    /** Whether the form is open, because a place was or is being chosen. */
+    private String link(String area) {
+        return asked.forLocation(CheckLocation.named(area));
+    }
+
+    /** Whether the page compares a place. */
+    public boolean isGiven() {
+        return !asked.location().isEmpty();
+    }
+
+    /** Whether the form is open, because a place is being chosen. */
     public boolean isOpen() {
         return asked.city().isPresent()
                 || asked.country().isPresent()
-                || asked.region().isPresent()
-                || isLocating();
+                || asked.province().isPresent();
     }
 
-    /** Whether the browser's position is to be used. */
-    public boolean isLocating() {
-        return asked.shown().contains(PageRequest.Extra.LOCATE);
+    /** The country whose towns the script loads, or "". */
+    public String likelyCountry() {
+        return likelyCountry;
     }
 
-    public String locateLink() {
-        return asked.address().path() + "?locate=1&" + asked.kept() + "#place";
+    /** Address of the page to which the script appends the cities that it has found. */
+    public String nearLink() {
+        return asked.forLocation(CheckLocation.NONE) + "&near=";
     }
 
-    /** Address of the page to which the script appends the found region. */
-    public String regionLink() {
-        return asked.address().path() + "?" + asked.kept() + "&region=";
+    /** The list to choose from: the cities of the province that was given, else the provinces of a country. */
+    public String chooseLink() {
+        String region = asked.location().region();
+        if (Regions.known(region)) {
+            String province = Areas.withParents(region).getLast();
+            if (!PlaceLists.cities(province, asked.language()).isEmpty()) {
+                return asked.forProvince(province);
+            }
+        }
+        return asked.forCountry(isGiven() ? Areas.country(region) : likelyCountry);
     }
 
     public String typed() {
         return asked.city().orElse("");
     }
 
-    /** The chosen region's name, or "". */
-    public String chosen() {
-        return asked.region().map(code -> Regions.name(code, asked.language())).orElse("");
-    }
-
     public List<Candidate> candidates() {
-        return found.entrySet().stream()
-                .sorted(Comparator.comparing(place -> !place.getKey().startsWith(likelyCountry)))
-                .map(place -> new Candidate(place.getValue(), asked.forRegion(place.getKey())))
+        return found.stream()
+                .sorted(Comparator.comparing(area -> !area.startsWith(likelyCountry)))
+                .map(area -> new Candidate(Regions.name(area, asked.language()), link(area)))
                 .toList();
     }
 
@@ -101,49 +98,56 @@ public final class ReaderPlaceForm {
         return asked.city().isPresent() && found.isEmpty();
     }
 
-    /** Whether the list of countries is shown: after a search without a result, or on request. */
+    /** Whether the list of countries is shown: on request, or after a search without a result where there is no other list. */
     public boolean isByCountry() {
-        return isNothingFound() || (asked.country().isPresent() && regions().isEmpty());
+        return (isNothingFound() || asked.country().isPresent()) && provinces().isEmpty();
     }
 
     public List<Regions.Choice> countries() {
         return Regions.countries(asked.language());
     }
 
-    /** The regions of the chosen country. */
-    public List<Regions.Choice> regions() {
-        return asked.country()
-                .filter(code -> !code.isEmpty())
-                .map(code -> Regions.of(code, asked.language()))
+    /** Those of the chosen country, else of the likely one; empty while cities are offered. */
+    public List<Regions.Choice> provinces() {
+        if (asked.province().isPresent() || !found.isEmpty() || country().isEmpty()) {
+            return List.of();
+        }
+        List<Regions.Choice> provinces = PlaceLists.provinces(country(), asked.language());
+        return isOpen() || provinces.size() <= PROVINCES_UNASKED_MAX ? provinces : List.of();
+    }
+
+    /** Those of the chosen province. */
+    public List<Regions.Choice> cities() {
+        return asked.province()
+                .map(province -> PlaceLists.cities(province, asked.language()))
                 .orElse(List.of());
     }
 
     /** ISO 3166-1, or "". */
     public String country() {
-        return asked.country().orElse("");
+        return asked.province().map(Areas::country).or(asked::country).orElse(likelyCountry);
     }
 
     public String countryName() {
-        return asked.country()
-                .filter(code -> !code.isEmpty())
-                .map(code -> Regions.countryName(code, asked.language()))
+        return country().isEmpty() ? "" : Regions.countryName(country(), asked.language());
+    }
+
+    public String provinceName() {
+        return asked.province()
+                .map(code -> Regions.shortName(code, asked.language()))
                 .orElse("");
     }
 
-    public String listLink() {
-        return asked.forCountry("");
+    /** The page for all of the province or country whose list is shown. */
+    public String wholeLink() {
+        return link(asked.province().orElse(country()));
     }
 
-    /** The regions for the typed text, each once, with the name under which it was found. */
-    private static Map<String, String> found(String typed, PageRequest asked) {
-        Map<String, String> found = new LinkedHashMap<>();
-        Regions.named(typed).forEach(code -> found.put(code, Regions.name(code, asked.language())));
-        Cities.named(typed).stream()
-                .filter(city -> !city.region().isEmpty())
-                .forEach(city -> found.putIfAbsent(
-                        city.region(),
-                        city.name(asked.language()) + ", " + Regions.name(city.region(), asked.language())));
-        found.keySet().retainAll(found.keySet().stream().limit(CANDIDATES_MAX).toList());
-        return found;
+    public String provincesLink() {
+        return asked.forCountry(country());
+    }
+
+    public String countriesLink() {
+        return asked.forCountry("");
     }
 }

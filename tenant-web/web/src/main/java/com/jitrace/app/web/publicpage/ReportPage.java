@@ -3,6 +3,9 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
@@ -22,6 +25,7 @@ public final class ReportPage {
     private String shop = "";
     private String region = "";
     private String city = "";
+    private CheckLocation proposed = CheckLocation.NONE;
 
     ReportPage(ReportAddress address, Language language) {
         this.address = address;
@@ -49,6 +53,18 @@ public final class ReportPage {
         this.shop = shop;
         this.region = region;
         this.city = city;
+    }
+
+    /** Fills in the place that the consumer has compared on the item's page. */
+    void propose(CheckLocation location) {
+        proposed = location;
+        region = location.isEmpty() ? "" : Areas.asTyped(location.region(), text.language());
+        city = location.division().isEmpty() ? "" : Regions.shortName(location.division(), text.language());
+    }
+
+    /** For the first step to hand on to the second. */
+    public CheckLocation proposed() {
+        return proposed;
     }
 
     /** 1: the kind of problem; 2: photos and place; 3: stored, with the question for contact data. */

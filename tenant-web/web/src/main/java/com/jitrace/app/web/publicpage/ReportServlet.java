@@ -70,6 +70,7 @@ public class ReportServlet extends HttpServlet {
         }
         if (address.get().token().isEmpty()) {
             ReportKind.named(text(request, "kind")).ifPresent(page::about);
+            page.propose(PageRequest.locationIn(request::getParameter));
         } else {
             Optional<ProblemReport> report =
                     reporting.find(address.get().subject(""), address.get().token());

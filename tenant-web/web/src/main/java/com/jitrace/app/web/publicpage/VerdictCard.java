@@ -33,24 +33,18 @@ public final class VerdictCard {
                 && wording.verdict().state() != State.RECALLED;
     }
 
-    public boolean isPlaceOffered() {
-        return wording.isOnlyPlaceOpen();
-    }
-
     public boolean isOtherRegion() {
         return wording.isMeantForOtherRegion();
     }
 
     /** The address of this page. */
     public String again() {
-        return asked.region()
-                .map(asked::forRegion)
-                .orElseGet(() -> asked.address().path() + "?" + asked.kept());
+        return asked.forLocation(asked.location());
     }
 
     /** The address of the report form. */
     public String report() {
-        return "/report" + asked.address().path() + "?" + asked.kept();
+        return "/report" + asked.address().path() + "?" + asked.kept() + asked.namedPlace();
     }
 
     /** The same with a kind of report chosen. */

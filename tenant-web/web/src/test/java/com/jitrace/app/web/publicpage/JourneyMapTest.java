@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class JourneyMapTest {
     @Test
     void everyRegionIsOnePointWithTheNumbersOfItsSteps() {
-        JourneyMap map = JourneyMap.of(journey("FR-GES", "", "DE-HH", "DE-HH"));
+        JourneyMap map = JourneyMap.of(journey("FR-GES", "", "DE-HH", "DE-HH"), List.of());
         assertThat(map.points()).extracting(JourneyMap.Point::steps).containsExactly("1", "3, 4");
         // Hamburg is at 53.6° N, 10.0° E; four units per degree, counted from 180° W and 90° N
         assertThat(Double.parseDouble(map.points().get(1).x())).isBetween(758.0, 762.0);
@@ -27,7 +27,7 @@ class JourneyMapTest {
                 new String[] {"FR-GES", "DE-HH", "SE-AB"},
                 new String[] {"US-CA", "NZ-AUK", "JP-13"},
                 new String[] {"IS-1"})) {
-            JourneyMap map = JourneyMap.of(journey(regions));
+            JourneyMap map = JourneyMap.of(journey(regions), List.of());
             double[] box = Arrays.stream(map.viewBox().split(" "))
                     .mapToDouble(Double::parseDouble)
                     .toArray();
@@ -45,7 +45,7 @@ class JourneyMapTest {
 
     @Test
     void aJourneyWithoutPlacesHasNoPoints() {
-        assertThat(JourneyMap.of(journey("", "")).points()).isEmpty();
+        assertThat(JourneyMap.of(journey("", ""), List.of()).points()).isEmpty();
     }
 
     private static List<Verdict.Step> journey(String... regions) {

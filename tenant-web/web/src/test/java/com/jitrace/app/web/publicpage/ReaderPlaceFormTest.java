@@ -8,6 +8,9 @@ import com.jitrace.app.text.Texts;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer can state the place without a script and without a list of five thousand regions. */
 class ReaderPlaceFormTest {
@@ -17,20 +20,20 @@ class ReaderPlaceFormTest {
                 .isNotEmpty()
                 .first()
                 .extracting(ReaderPlaceForm.Candidate::link)
-                .isEqualTo("/c/ABC?region=DE-HH&lang=en");
+                .isEqualTo("/c/ABC?lang=en&region=DE-HH");
         assertThat(form(Language.ENGLISH, Map.of("city", "Villeurbanne")).onlyOne())
-                .contains("/c/ABC?region=FR-ARA&lang=en#top");
+                .contains("/c/ABC?lang=en&division=FR-ARA.villeurbanne#top");
         assertThat(form(Language.CHINESE, Map.of("city", "上海市")).onlyOne())
-                .contains("/c/ABC?region=CN-SH&lang=zh-CN#top");
+                .contains("/c/ABC?lang=zh-CN&region=CN-SH#top");
     }
 
     @Test
     void aCityFarLargerThanItsNamesakesIsTheAnswer() {
-        Map.of("Hamburg", "DE-HH", "Berlin", "DE-BE", "Paris", "FR-IDF", "London", "GB-ENG", "广州", "CN-GD")
+        Map.of("Hamburg", "DE-HH", "Berlin", "DE-BE", "Paris", "FR-IDF", "London", "GB-ENG", "Guangzhou", "CN-4401")
                 .forEach((city, region) -> assertThat(
                                 form(Language.ENGLISH, Map.of("city", city)).onlyOne())
                         .as(city)
-                        .contains("/c/ABC?region=" + region + "&lang=en#top"));
+                        .hasValueSatisfying(link -> assertThat(link).contains("=" + region)));
     }
 
     @Test
@@ -46,12 +49,72 @@ class ReaderPlaceFormTest {
         assertThat(valencia.candidates().getFirst().name()).endsWith("Spain");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "潮南区, division=CN-440514",
+        "广东省汕头市潮南区, division=CN-440514",
+        "河南省, region=CN-HA",
+        "广州市, division=CN-4401",
+        "广州, division=CN-4401",
+        "北京, region=CN-BJ"
+    })
+    void aChineseNameOrAddressIsTheAnswer(String typed, String parameter) {
+        assertThat(form(Language.CHINESE, Map.of("city", typed)).onlyOne())
+                .contains("/c/ABC?lang=zh-CN&" + parameter + "#top");
+    }
+
+    @Test
+    void aCountyWithANamesakeGivesTheChoice() {
+        ReaderPlaceForm form = form(Language.CHINESE, Map.of("city", "朝阳区"));
+        assertThat(form.onlyOne()).isEmpty();
+        assertThat(form.candidates())
+                .extracting(ReaderPlaceForm.Candidate::name)
+                .containsExactlyInAnyOrder("北京市朝阳区", "吉林省长春市朝阳区");
+    }
+
+    @Test
+    void aProvinceLeadsToItsCitiesUnlessItIsOne() {
+        assertThat(form(Language.CHINESE, Map.of()).provinces())
+                .extracting(Regions.Choice::code)
+                .contains("CN-GD", "CN-BJ");
+        ReaderPlaceForm guangdong = form(Language.CHINESE, Map.of("province", "CN-GD"));
+        assertThat(guangdong.onlyOne()).isEmpty();
+        assertThat(guangdong.cities())
+                .extracting(Regions.Choice::name)
+                .hasSize(21)
+                .startsWith("广州市");
+        assertThat(form(Language.CHINESE, Map.of("province", "CN-BJ")).onlyOne())
+                .contains("/c/ABC?lang=zh-CN&region=CN-BJ#top");
+    }
+
+    @Test
+    void aPositionIsCorrectedAmongTheCitiesOfItsProvince() {
+        assertThat(form(Language.CHINESE, Map.of("near", "CN-4403,CN-4419")).chooseLink())
+                .isEqualTo("/c/ABC?province=CN-GD&lang=zh-CN#place");
+        assertThat(form(Language.CHINESE, Map.of("near", "CN-BJ")).chooseLink())
+                .isEqualTo("/c/ABC?country=CN&lang=zh-CN#place");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "22.54,114.06",
+                "CN-440514",
+                "CN-9999",
+                "FR-ARA.lyon+50",
+                "CN-4401,CN-4402,CN-4403,CN-4404,CN-4405"
+            })
+    void onlyAFewCitiesCanStandForAPosition(String near) {
+        assertThat(form(Language.CHINESE, Map.of("near", near)).isGiven()).isFalse();
+    }
+
     @Test
     void aCountryByItsNameLeadsToItsRegions() {
         assertThat(form(Language.ENGLISH, Map.of("city", "Germany")).onlyOne())
                 .contains("/c/ABC?country=DE&lang=en#place");
         ReaderPlaceForm germany = form(Language.ENGLISH, Map.of("country", "DE"));
-        assertThat(germany.regions())
+        assertThat(germany.provinces())
                 .extracting(Regions.Choice::code)
                 .contains("DE-HH")
                 .hasSize(16);
@@ -78,7 +141,8 @@ class ReaderPlaceFormTest {
         assertThat(form.isOpen()).isFalse();
         assertThat(form.candidates()).isEmpty();
         assertThat(form.isByCountry()).isFalse();
-        assertThat(form(Language.ENGLISH, Map.of("region", "de-hh")).chosen()).isEqualTo("Hamburg, Germany");
+        assertThat(form.isGiven()).isFalse();
+        assertThat(form(Language.ENGLISH, Map.of("region", "de-hh")).isGiven()).isTrue();
     }
 
     private static ReaderPlaceForm form(Language language, Map<String, String> parameters) {

@@ -21,7 +21,7 @@ class VerdictCardTest {
 
     @ParameterizedTest
     @CsvSource({
-        "OPEN,     place.not-asked,       blue,  green, place,  On record",
+        "OPEN,     place.not-asked,       blue,  green, none,   On record",
         "OPEN,     status.partner-ended,  blue,  blue,  none,   Dealer no longer authorised",
         "OPEN,     status.warnings-lost,  blue,  blue,  none,   One check open",
         "SOLD,     status.records-lost,   blue,  blue,  none,   Sold",
@@ -51,8 +51,8 @@ class VerdictCardTest {
                 PageRequest.of(new Address(Optional.empty(), "ABC"), "", Texts.in(Language.ENGLISH), name -> null));
 
         assertThat(List.of(wording.colour(), card.symbol(), wording.label())).containsExactly(colour, symbol, label);
-        assertThat(List.of(card.isWarning(), card.isOtherRegion(), card.isPlaceOffered()))
-                .containsExactly(button.equals("report"), button.equals("shop"), button.equals("place"));
+        assertThat(List.of(card.isWarning(), card.isOtherRegion()))
+                .containsExactly(button.equals("report"), button.equals("shop"));
         for (Language language : Language.CONSOLE) {
             Wording words = new Wording(wording.verdict(), Texts.in(language));
             assertThat(words.label() + words.headline() + words.advice()).doesNotContain("verdict.", "{");

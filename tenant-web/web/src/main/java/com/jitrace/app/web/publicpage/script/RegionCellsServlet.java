@@ -44,7 +44,8 @@ public class RegionCellsServlet extends HttpServlet {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String differences(Iterable<Integer> cells) {
+    /** Each number as the difference from the previous one, in base 36. */
+    static String differences(Iterable<Integer> cells) {
         StringBuilder text = new StringBuilder();
         int before = 0;
         for (int cell : cells) {
