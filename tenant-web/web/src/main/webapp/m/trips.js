@@ -5,6 +5,8 @@ import { language } from './ui.js';
 
 const POINTS_PER_REQUEST_MAX = 500;
 const MINUTE_MILLIS = 60000;
+/** A phone reports each minute, so a longer pause is a gap in the way. */
+const PAUSE_MINUTES_MAX = 3;
 export const SESSION = { credentials: 'same-origin' };
 
 export const trips = () => read('trips', []);
@@ -20,11 +22,20 @@ export const addTrip = trip =>
 
 export const removeTrip = trip => changeTrips(all => all.filter(one => one.id !== trip.id));
 
+/** The time of the trip's last position, if that is too long ago. */
+export const silentSince = trip =>
+  !trip.ended && Date.now() / MINUTE_MILLIS - trip.minute > PAUSE_MINUTES_MAX + 1 ? trip.minute * MINUTE_MILLIS : undefined;
+
 /** Keeps the first position of each minute, as the server does. */
 export function keep({ latitude, longitude, accuracy }) {
   const at = Date.now();
   const minute = Math.floor(at / MINUTE_MILLIS);
-  const withPoint = trip => ({ ...trip, minute, waiting: [...trip.waiting, { latitude, longitude, accuracy, at }] });
+  const withPoint = trip => ({
+    ...trip,
+    minute,
+    gap: silentSince(trip) ? [silentSince(trip), at] : trip.gap,
+    waiting: [...trip.waiting, { latitude, longitude, accuracy, at }],
+  });
   return changeTrips(all => all.map(trip => (trip.ended || trip.minute === minute ? trip : withPoint(trip))));
 }
 

@@ -1,6 +1,6 @@
 /* Reports the phone's position for the transports on a lorry. A browser gives positions only while the page is in sight. */
 import { ask, expecting } from '../server.js';
-import { addTrip, keep, removeTrip, send, SESSION, trips } from '../trips.js';
+import { addTrip, keep, removeTrip, send, SESSION, silentSince, trips } from '../trips.js';
 import { aside, button, card, choice, explain, flat, form, h, minute, pause, say, text } from '../ui.js';
 
 const ROUND_MILLIS = 2000;
@@ -26,6 +26,7 @@ function createWatcher() {
       asking = true;
       navigator.geolocation.getCurrentPosition(found, failed, { enableHighAccuracy: true, timeout: POSITION_MILLIS_MAX });
       if (!lock || lock.released) lock = await navigator.wakeLock?.request('screen').catch(console.warn);
+      watcher.dark = !lock;
     },
   };
   async function found({ coords }) {
@@ -49,6 +50,7 @@ const row = trip =>
     trip.ended
       ? text('drive.ended')
       : [trip.waiting.length && text('drive.waiting', trip.waiting.length), trip.fault && h('p', trip.fault)],
+    trip.gap && aside('drive.gap', ...trip.gap.map(time => minute(time))),
     trip.sentAt && aside('drive.sent', minute(trip.sentAt)),
     button('remove', () => removeTrip(trip), '.plain'),
   );
@@ -76,11 +78,15 @@ function createView(watcher) {
   function draw(all, trouble) {
     const wanted = all.every(trip => trip.ended) ? null : watcher.running ? stop : start;
     if (control.firstChild !== wanted) control.replaceChildren(...flat([wanted]));
-    const stamp = JSON.stringify([all, trouble?.code, watcher.blind]);
+    const silent = all.map(silentSince).find(Boolean);
+    const dark = watcher.running && watcher.dark;
+    const stamp = JSON.stringify([all, trouble?.code, watcher.blind, silent, dark]);
     if (stamp === shown) return;
     shown = stamp;
     list.replaceChildren(
       ...flat([
+        silent && h('p.quote', say('drive.stopped', minute(silent))),
+        dark && h('p.quote', say('drive.dark')),
         watcher.blind && h('p.quote', say('drive.blind')),
         trouble && trouble.code !== 'OFFLINE' && h('p.quote', explain(trouble)),
         all.length ? h('ul.card.rows', all.map(row)) : text('drive.none'),

@@ -79,9 +79,14 @@ record TransportWalk(FreshBrand site, OrganisationClient brand) {
         driver.open(link.substring(link.indexOf("/m/"))).tap("drive.start").sees("drive.sent");
         assertThat(map.getByTestId("last-position")).containsText("Kassel");
 
+        driver.tap("drive.stop");
+        moveTo(driver.page(), 51.316, 9.498, 230);
+        driver.sees("drive.stopped");
+
         driver.page().context().setOffline(true);
         moveTo(driver.page(), 52.371, 9.733, 120);
-        driver.sees("drive.waiting");
+        driver.tap("drive.start");
+        driver.sees("drive.waiting").sees("drive.gap");
         assertThat(map.getByTestId("waypoint")).hasCount(1);
         moveTo(driver.page(), 53.551, 9.993, 2);
         driver.page().context().setOffline(false);

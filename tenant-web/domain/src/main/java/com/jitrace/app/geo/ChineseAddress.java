@@ -30,7 +30,8 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
     private static final Pattern HAN = Pattern.compile("\\p{IsHan}");
     private static final Pattern COUNTRY = Pattern.compile("^(中华人民共和国|中国大陆|中国)");
     /** Lists of addresses put these words where a place has no prefecture. */
-    private static final Pattern BETWEEN_NAMES = Pattern.compile("(?:[\\s\\p{P}>|]|市辖区|(?:省|自治区)直辖县级行政区划|县(?=[\\s\\p{P}]*\\p{IsHan}{2,}县))*+");
+    private static final Pattern BETWEEN_NAMES =
+            Pattern.compile("(?:[\\s\\p{P}>|]|市辖区|(?:省|自治区)直辖县级行政区划|县(?=[\\s\\p{P}]*\\p{IsHan}{2,}县))*+");
 
     private record Name(ChineseDivision division, boolean official) {}
 
@@ -46,7 +47,9 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
                 if (!division.shortName().equals(division.name())) {
                     add(division.shortName(), new Name(division, false));
                 }
-                if (!division.name().endsWith("自治州") && !division.name().endsWith("自治县") && !division.name().endsWith("自治区")) {
+                if (!division.name().endsWith("自治州")
+                        && !division.name().endsWith("自治县")
+                        && !division.name().endsWith("自治区")) {
                     return;
                 }
                 // the usual short forms: 恩施州, 长阳县, 广西省, 新疆自治区
@@ -74,8 +77,7 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         if (!hasChinese(typed)) {
             return NONE;
         }
-        String text = COUNTRY.matcher(
-                        Spelling.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
+        String text = COUNTRY.matcher(Spelling.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
                 .replaceFirst("");
         List<Reading> readings = new ArrayList<>();
         follow(text, within.map(known -> new Reading(known, 0, 0, true)), readings);
@@ -83,7 +85,8 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         if (end == 0) {
             return NONE;
         }
-        List<Reading> longest = readings.stream().filter(one -> one.end() == end).toList();
+        List<Reading> longest =
+                readings.stream().filter(one -> one.end() == end).toList();
         List<ChineseDivision> meanings = best(longest);
         String rest = text.substring(nextName(text, end));
         List<ChineseDivision> elsewhere = namedElsewhere(rest, meanings.getFirst());
@@ -109,7 +112,10 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         }
         return meanings.size() == 1
                 ? Optional.of(meanings.getFirst())
-                : Stream.iterate(Optional.of(meanings.getFirst()), Optional::isPresent, one -> one.flatMap(ChineseDivision::parent))
+                : Stream.iterate(
+                                Optional.of(meanings.getFirst()),
+                                Optional::isPresent,
+                                one -> one.flatMap(ChineseDivision::parent))
                         .flatMap(Optional::stream)
                         .filter(outer -> meanings.stream().allMatch(outer::contains))
                         .findFirst();
@@ -142,7 +148,10 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
                 Reading reading = new Reading(finer, former ? end + 1 : end, names, name.official() || former);
                 // 南京路 is a street anywhere; behind its province, 汕头澄海路 is one in Shantou
                 boolean inChain = before.isPresent() && name.division().isCity() && !isStreet(text, end);
-                if (reading.official() || inChain || end == text.length() || !hasChinese(text.substring(end, end + 1))) {
+                if (reading.official()
+                        || inChain
+                        || end == text.length()
+                        || !hasChinese(text.substring(end, end + 1))) {
                     readings.add(reading);
                 }
                 if (names < NAMES_MAX) {
@@ -194,9 +203,11 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         for (int end = Math.min(rest.length(), NAME_CHARACTERS_MAX); end >= 2; end--) {
             boolean whole = end == rest.length();
             List<ChineseDivision> others = Indexed.NAMES.getOrDefault(rest.substring(0, end), List.of()).stream()
-                    .filter(name -> name.official() || (whole && !name.division().isCounty()))
+                    .filter(name ->
+                            name.official() || (whole && !name.division().isCounty()))
                     .map(Name::division)
-                    .filter(other -> !isDistrict(other) || (named.isProvince() && other.name().length() > 2))
+                    .filter(other -> !isDistrict(other)
+                            || (named.isProvince() && other.name().length() > 2))
                     .toList();
             if (!others.isEmpty()) {
                 return others;

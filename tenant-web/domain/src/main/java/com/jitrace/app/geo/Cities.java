@@ -1,6 +1,5 @@
 package com.jitrace.app.geo;
 
-import java.util.stream.IntStream;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds cities offline, by name or by coordinates (GeoNames, CC-BY; see places-licence.txt). The data are loaded at the first use. */
@@ -35,8 +35,17 @@ public final class Cities {
      * @param region ISO 3166-2, or "" in a country without regions
      */
     public record City(String name, String chinese, String country, String region) {
+        /** In Chinese, a town of China without a known Chinese name has that of its prefecture. */
         public String name(Language language) {
-            return language.equals(Language.CHINESE) && !chinese.isEmpty() ? chinese : name;
+            if (!language.equals(Language.CHINESE)) {
+                return name;
+            }
+            return chinese.isEmpty()
+                    ? Divisions.of(region, name)
+                            .flatMap(Divisions::chinese)
+                            .map(ChineseDivision::name)
+                            .orElse(name)
+                    : chinese;
         }
 
         /** Its region, or its country if that has none. */
@@ -110,8 +119,16 @@ public final class Cities {
         return ChineseAddress.read(typed).wholeNames().stream()
                 .filter(division -> !division.isProvince() || division.isMunicipality())
                 .map(division -> division.isProvince()
-                        ? new City(Regions.shortName(division.code(), Language.ENGLISH), division.name(), "CN", division.code())
-                        : new City(division.englishInProvince(), division.chineseInProvince(), "CN", division.province().code()))
+                        ? new City(
+                                Regions.shortName(division.code(), Language.ENGLISH),
+                                division.name(),
+                                "CN",
+                                division.code())
+                        : new City(
+                                division.englishInProvince(),
+                                division.chineseInProvince(),
+                                "CN",
+                                division.province().code()))
                 .toList();
     }
 
@@ -130,7 +147,8 @@ public final class Cities {
     /** The cities of a town's country within a radius of it. */
     static Stream<Located> around(Located town, int kilometres) {
         return IntStream.range(0, Loaded.ALL.size())
-                .filter(city -> Loaded.ALL.get(city).city().country().equals(town.city().country()))
+                .filter(city ->
+                        Loaded.ALL.get(city).city().country().equals(town.city().country()))
                 .mapToObj(Cities::located)
                 .filter(other -> ImplausibleTravel.kilometres(town.point(), other.point()) <= kilometres);
     }
@@ -138,7 +156,10 @@ public final class Cities {
     private static Located located(int city) {
         Entry entry = Loaded.ALL.get(city);
         return new Located(
-                entry.city(), entry.part(), new Point(entry.latitude(), entry.longitude()), Indexed.NAMES.inhabitants(city));
+                entry.city(),
+                entry.part(),
+                new Point(entry.latitude(), entry.longitude()),
+                Indexed.NAMES.inhabitants(city));
     }
 
     /** The region in which all cities with this whole name lie; empty when that would be a guess. */

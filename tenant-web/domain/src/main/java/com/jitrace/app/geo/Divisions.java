@@ -28,6 +28,7 @@ public final class Divisions {
     private static final int NEIGHBOUR_KILOMETRES_MAX = 30;
 
     private static final Set<String> CITY_REGIONS = Set.of("CN-HK", "CN-MO");
+    private static final int PROPOSALS_MAX = 12;
     private static final int CACHED_PLACES_MAX = 20_000;
 
     private record Recorded(String region, String city) {}
@@ -68,9 +69,11 @@ public final class Divisions {
         Optional<ChineseDivision> province = ChineseDivision.of(place.region());
         if (province.isEmpty()) {
             return Cities.located(place.city())
-                    .filter(town -> Areas.overlap(place.region(), town.part().isEmpty() ? town.city().area() : town.part()))
+                    .filter(town -> Areas.overlap(
+                            place.region(), town.part().isEmpty() ? town.city().area() : town.part()))
                     .findFirst()
-                    .filter(town -> Regions.known(place.region()) || town.city().region().isEmpty())
+                    .filter(town -> Regions.known(place.region())
+                            || town.city().region().isEmpty())
                     .flatMap(town -> TownArea.codeOf(town.city()));
         }
         ChineseAddress address = ChineseAddress.read(place.city(), province);
@@ -90,7 +93,8 @@ public final class Divisions {
             List<ChineseDivision> named = Indexed.BY_ENGLISH_NAME.getOrDefault(name, List.of()).stream()
                     .filter(division -> outer.contains(division) && !outer.equals(division))
                     .toList();
-            List<ChineseDivision> cities = named.stream().filter(ChineseDivision::isCity).toList();
+            List<ChineseDivision> cities =
+                    named.stream().filter(ChineseDivision::isCity).toList();
             List<ChineseDivision> best = cities.isEmpty() ? named : cities;
             found = best.size() == 1 ? best.getFirst() : found;
         }
@@ -101,12 +105,33 @@ public final class Divisions {
     private static Optional<ChineseDivision> byTown(String name, ChineseDivision province) {
         List<ChineseDivision> cities = Cities.located(name)
                 .filter(town -> town.city().region().equals(province.code()))
-                .flatMap(town -> Towns.near(town.point().latitude(), town.point().longitude()).stream()
-                        .limit(1))
+                .flatMap(
+                        town -> Towns.near(town.point().latitude(), town.point().longitude()).stream()
+                                .limit(1))
                 .distinct()
                 .flatMap(code -> ChineseDivision.of(code).stream())
                 .toList();
         return cities.size() == 1 ? Optional.of(cities.getFirst()).filter(province::contains) : Optional.empty();
+    }
+
+    /** Suggestions for an incomplete text: China's divisions whose name or address begins with it, the cities first. */
+    public static List<String> proposals(String typed) {
+        String wanted = Spelling.fold(typed);
+        return wanted.length() < 2
+                ? List.of()
+                : ChineseDivision.all()
+                        .filter(division -> !division.isProvince())
+                        .filter(division -> ChineseAddress.hasChinese(wanted)
+                                ? division.name().startsWith(wanted)
+                                        || division.chineseInProvince().startsWith(wanted)
+                                        || (division.province().name() + division.chineseInProvince())
+                                                .startsWith(wanted)
+                                : division.isCity()
+                                        && Spelling.fold(division.english()).startsWith(wanted))
+                        .sorted(Comparator.comparing(ChineseDivision::isCounty))
+                        .limit(PROPOSALS_MAX)
+                        .map(ChineseDivision::code)
+                        .toList();
     }
 
     /** The city of a county or of a radius; any other area stays as it is. */
@@ -174,7 +199,8 @@ public final class Divisions {
         Optional<TownArea> town = TownArea.of(area);
         if (town.isPresent()) {
             return TownArea.of(city)
-                    .filter(other -> town.get().kilometresTo(other) <= town.get().kilometres() + NEIGHBOUR_KILOMETRES_MAX)
+                    .filter(other ->
+                            town.get().kilometresTo(other) <= town.get().kilometres() + NEIGHBOUR_KILOMETRES_MAX)
                     .isPresent();
         }
         return ChineseDivision.of(city).stream()

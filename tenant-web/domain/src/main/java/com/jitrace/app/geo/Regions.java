@@ -149,8 +149,7 @@ public final class Regions {
      * has, or by a Chinese address. Empty when there is none or several.
      */
     public static Optional<String> read(String typed) {
-        Optional<String> code =
-                code(Spelling.plain(typed).split("[\\s·,]+", 2)[0]).filter(Regions::known);
+        Optional<String> code = code(Areas.region(firstWord(typed))).filter(Regions::known);
         if (code.isPresent()) {
             return code;
         }
@@ -163,6 +162,11 @@ public final class Regions {
                 .filter(one -> !Spelling.fold(one).equals(Spelling.fold(typed)))
                 .toList();
         return outermost(named);
+    }
+
+    /** Where a suggestion like "DE-HH · Hamburg, Germany" has its code. */
+    static String firstWord(String typed) {
+        return Spelling.plain(typed).split("[\\s·,]+", 2)[0];
     }
 
     /** Suggestions for an incomplete text: regions whose name, code or country begins with it, matching names first; at most twelve. */
@@ -274,7 +278,9 @@ public final class Regions {
         if (isCalled(code, city)) {
             return place;
         }
-        Optional<String> division = code.startsWith("CN") || language.equals(Language.CHINESE) ? Divisions.of(code, city) : Optional.empty();
+        Optional<String> division = code.startsWith("CN") || language.equals(Language.CHINESE)
+                ? Divisions.of(code, city)
+                : Optional.empty();
         if (division.flatMap(Divisions::chinese).isPresent()) {
             return name(division.get(), language);
         }
@@ -288,7 +294,9 @@ public final class Regions {
     /** Whether a city has the name of its region, like Hamburg; also true for "". */
     public static boolean isCalled(String code, String city) {
         return city.isEmpty()
-                || (ChineseAddress.hasChinese(city) && code.startsWith("CN-") && named(city).contains(code))
+                || (ChineseAddress.hasChinese(city)
+                        && code.startsWith("CN-")
+                        && named(city).contains(code))
                 || Language.CONSOLE.stream()
                         .map(language -> name(code, language))
                         .anyMatch(name -> name.startsWith(city + ",") || (city.length() > 1 && name.endsWith(city)));

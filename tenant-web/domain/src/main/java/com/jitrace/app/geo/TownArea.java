@@ -48,7 +48,8 @@ record TownArea(Cities.Located town, int kilometres, List<String> regions) {
         int kilometres = parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3));
         Optional<String> townCode = Optional.of(parts.group(1) + "." + parts.group(2));
         return Cities.located(parts.group(2))
-                .filter(town -> kilometres <= RADIUS_KILOMETRES_MAX && codeOf(town.city()).equals(townCode))
+                .filter(town -> kilometres <= RADIUS_KILOMETRES_MAX
+                        && codeOf(town.city()).equals(townCode))
                 .findFirst()
                 .map(town -> new TownArea(town, kilometres, regionsAround(town, kilometres)));
     }

@@ -59,7 +59,9 @@ public final class Towns {
                 }
             }
         }
-        return Loaded.ALL.stream().filter(town -> cells.contains(town.cell(0, 0))).toList();
+        return Loaded.ALL.stream()
+                .filter(town -> cells.contains(town.cell(0, 0)))
+                .toList();
     }
 
     /** The nearest city, then up to three that are within the tolerance; none far from any town. */
@@ -90,7 +92,8 @@ public final class Towns {
                         new Town(fields[0].intern(), Double.parseDouble(fields[1]), Double.parseDouble(fields[2]))));
         Cities.large()
                 .flatMap(town -> cityOf(town.city())
-                        .map(city -> new Town(city, town.point().latitude(), town.point().longitude())))
+                        .map(city -> new Town(
+                                city, town.point().latitude(), town.point().longitude())))
                 .forEach(all::add);
         return List.copyOf(all);
     }

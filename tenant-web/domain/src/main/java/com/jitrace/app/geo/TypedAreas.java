@@ -1,17 +1,17 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import java.util.stream.Collectors;
-import java.util.regex.Matcher;
-import java.util.Collection;
 import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +36,10 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 break;
             }
             // "Hamburg, Germany" is one region, and must not become the whole country
-            if (part.contains(",") && (part.contains("·") || Regions.named(part).size() == 1 || inOnePiece(part.strip()).isPresent())) {
+            if (part.contains(",")
+                    && (part.contains("·")
+                            || Regions.named(part).size() == 1
+                            || inOnePiece(part.strip()).isPresent())) {
                 areas.add(part.strip());
             } else if (looksLikeStates(part)) {
                 areas.unread.add(part.strip());
@@ -88,7 +91,8 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
             String town = String.join(",", parts.subList(0, at));
             Optional<ChineseDivision> division = Regions.read(String.join(", ", parts.subList(at, parts.size())))
                     .flatMap(ChineseDivision::of)
-                    .filter(province -> !ChineseAddress.hasChinese(text) && Regions.named(parts.getFirst()).isEmpty())
+                    .filter(province -> !ChineseAddress.hasChinese(text)
+                            && Regions.named(parts.getFirst()).isEmpty())
                     .flatMap(province -> Divisions.inEnglish(town, province))
                     .filter(found -> Spelling.fold(found.englishInProvince()).equals(Spelling.fold(town)));
             if (division.isPresent()) {
@@ -107,7 +111,8 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         // a territory must not lose a part that was meant
         Optional<String> area = new TypedPlace("", name)
                 .area()
-                .filter(any -> address.meanings().size() == 1 && WHOLE_AREA.matcher(address.rest()).matches());
+                .filter(any -> address.meanings().size() == 1
+                        && WHOLE_AREA.matcher(address.rest()).matches());
         area.ifPresentOrElse(codes::add, () -> unread.add(name));
         return true;
     }

@@ -1,10 +1,12 @@
 package com.jitrace.app.geo;
 
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +33,8 @@ public record TypedPlace(String region, String city, String country) {
         if (!address.meanings().isEmpty()) {
             return address.certain()
                     .map(division -> division.province().code())
-                    .filter(code -> !address.rest().endsWith(city.strip()) || region.isBlank() || !contradictsCity(code));
+                    .filter(code ->
+                            !address.rest().endsWith(city.strip()) || region.isBlank() || !contradictsCity(code));
         }
         return country.isBlank() ? withoutCountry() : Countries.read(country).flatMap(this::inCountry);
     }
@@ -53,8 +56,12 @@ public record TypedPlace(String region, String city, String country) {
         Optional<ChineseDivision> division = address().certain().filter(one -> !one.isProvince());
         if (division.isPresent()) {
             // what a released version recorded rightly keeps its spelling, because sites are recognised by it
-            boolean complete = Divisions.of(code, city).filter(division.get().code()::equals).isPresent()
-                    && ChineseAddress.read(city, ChineseDivision.of(code)).rest().isEmpty();
+            boolean complete = Divisions.of(code, city)
+                            .filter(division.get().code()::equals)
+                            .isPresent()
+                    && ChineseAddress.read(city, ChineseDivision.of(code))
+                            .rest()
+                            .isEmpty();
             return complete ? city : division.get().chineseInProvince();
         }
         String town = region.split(",", 2)[0].strip();
@@ -71,8 +78,15 @@ public record TypedPlace(String region, String city, String country) {
         if (!(inChina || country.isBlank()) || isDirection()) {
             return ChineseAddress.NONE;
         }
+        Optional<ChineseDivision> byCode = Divisions.chinese(Regions.firstWord(region));
+        if (byCode.isPresent()) {
+            return Optional.of(ChineseAddress.read(city, byCode))
+                    .filter(address -> !address.meanings().isEmpty())
+                    .orElseGet(() -> new ChineseAddress(List.of(byCode.get()), city.strip(), false, true));
+        }
         if (code().isPresent() || !(region.isBlank() || ChineseAddress.hasChinese(region))) {
-            Optional<ChineseDivision> province = code().or(() -> Regions.read(region)).flatMap(ChineseDivision::of);
+            Optional<ChineseDivision> province =
+                    code().or(() -> Regions.read(region)).flatMap(ChineseDivision::of);
             // a code is taken as it is
             return Optional.of(ChineseAddress.read(city, province))
                     .filter(address -> province.isPresent() && address.certain().isPresent())
@@ -82,17 +96,27 @@ public record TypedPlace(String region, String city, String country) {
         boolean alsoElsewhere = !inChina
                 && !address.official()
                 && (Countries.named(region + city).isPresent()
-                        || Stream.concat(Regions.named(region + city).stream(), Cities.regionsOf(region + city).stream())
-                                .anyMatch(code -> address.meanings().stream().noneMatch(one -> Areas.contains(code, one.code()))));
-        return alsoElsewhere
-                ? new ChineseAddress(address.meanings(), address.rest(), true, false)
-                : address;
+                        || Stream.concat(
+                                        Regions.named(region + city).stream(), Cities.regionsOf(region + city).stream())
+                                .anyMatch(code -> address.meanings().stream()
+                                        .noneMatch(one -> Areas.contains(code, one.code()))));
+        return alsoElsewhere ? new ChineseAddress(address.meanings(), address.rest(), true, false) : address;
+    }
+
+    /** The {@link #choices} as texts for a region's field, like "CN-110105 · 北京市朝阳区"; "" if there are none. */
+    public String choicesAsTyped(Language language) {
+        return choices().stream()
+                .map(area -> Divisions.chinese(area).isPresent() ? area : Areas.region(area))
+                .distinct()
+                .map(area -> Areas.asTyped(area, language))
+                .collect(Collectors.joining("; "));
     }
 
     /** The areas that may be meant, best first: divisions where the texts name some, else as {@link #candidates}. */
     public List<String> choices() {
         String town = (city.isBlank() ? region : city).split(",", 2)[0];
-        List<String> divisions = address().meanings().stream().map(ChineseDivision::code).toList();
+        List<String> divisions =
+                address().meanings().stream().map(ChineseDivision::code).toList();
         Stream<String> others = candidates().stream()
                 .filter(code -> !Areas.overlap(divisions, code))
                 .map(code -> Divisions.of(code, town).orElse(code));
@@ -173,7 +197,7 @@ public record TypedPlace(String region, String city, String country) {
 
     /** A code is taken as it is, also from a suggestion like "DE-HH · Hamburg, Germany" or "FR · France". */
     private Optional<String> code() {
-        String first = Spelling.plain(region).split("[\\s·,]+", 2)[0];
+        String first = Regions.firstWord(region);
         return Regions.code(region.contains("·") ? Areas.onChain(first) : first)
                 .filter(Areas::known)
                 .map(Areas::fromChain);
@@ -224,7 +248,9 @@ public record TypedPlace(String region, String city, String country) {
                 .or(() -> Countries.named(region).filter(any -> namedRegions().isEmpty()))
                 .orElse(EVERYWHERE);
         List<String> named = Stream.of(
-                        address().meanings().stream().map(one -> one.province().code()).toList(),
+                        address().meanings().stream()
+                                .map(one -> one.province().code())
+                                .toList(),
                         regions(region.isBlank() ? Cities.named(city) : Cities.called(city)),
                         namedRegions(),
                         regions(Cities.called(region)))

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class CsvLine {
     private static final Pattern NEGATIVE = Pattern.compile("-[0-9]+(\\.[0-9]+)?");
-    private static final Pattern FORMULA = Pattern.compile("[=+\\-@\\t\\r]");
+    private static final Pattern FORMULA = Pattern.compile("'*+[=+\\-@\\t\\r]");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\\r\\n]");
 
     private static final String SPLIT = "([,;\\t\\r\\n])";
@@ -34,9 +34,13 @@ public final class CsvLine {
         return line(cells, NEGATIVE.asMatchPredicate());
     }
 
-    /** A cell that was read, without the apostrophes that were added inside it. */
+    /** A cell that was read, without the apostrophes that were added to it. */
     static String unguarded(String cell) {
-        return cell.indexOf('\'') < 0 ? cell : GUARD_AFTER_SPLIT.matcher(cell).replaceAll("$1");
+        if (cell.indexOf('\'') < 0) {
+            return cell;
+        }
+        String text = GUARD_AFTER_SPLIT.matcher(cell).replaceAll("$1");
+        return text.startsWith("'") && FORMULA.matcher(text).lookingAt() ? text.substring(1) : text;
     }
 
     private static String line(List<String> cells, Predicate<String> harmless) {

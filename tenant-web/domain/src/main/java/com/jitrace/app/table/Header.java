@@ -98,6 +98,7 @@ public enum Header implements Predicate<String> {
             "canton",
             "provincia|comunidadautonoma|regione"),
     CITY("city|town", "城?市", "ort|stadt", "ville", "ciudad|citta"),
+    ADDRESS("address|place", "(门店|仓库|网点|详细)?地址|地点|所在地区?|省市区", "anschrift", "adresse", "direccion"),
     TIME("at|time|date|datetime|timestamp|when", "时间|日期", "datum|zeit|uhrzeit|zeitpunkt", "heure", "fecha|hora"),
     TIME_OF_SALE("datesold|sold(on|at)|saledate", "销售(日期|时间)", "verkaufsdatum", "datedevente", "fechadeventa"),
     ADDRESSEE("to|addressee|party|receiver", "收货方", "empfanger", "destinataire", "destinatario"),

@@ -20,7 +20,8 @@ class DivisionsTest {
 
     @Test
     void eachOfficialCountyAddressResolves() {
-        List<ChineseDivision> counties = ChineseDivision.all().filter(ChineseDivision::isCounty).toList();
+        List<ChineseDivision> counties =
+                ChineseDivision.all().filter(ChineseDivision::isCounty).toList();
         assertThat(counties.size() + WITHOUT_COUNTIES.size()).isEqualTo(2_978);
         assertThat(WITHOUT_COUNTIES.stream().flatMap(address -> new TypedPlace(address, "").area().stream()))
                 .containsExactly("CN-4419", "CN-4420", "CN-4604", "CN-6202");
@@ -50,7 +51,9 @@ class DivisionsTest {
             for (TypedPlace place : List.of(new TypedPlace(division.name(), ""), new TypedPlace("", division.name()))) {
                 certain += place.certain().isPresent() ? 1 : 0;
                 if (!place.certain().orElse(province).equals(province)
-                        || (place.certain().isEmpty() && division.name().length() > 2 && !place.choices().contains(division.code()))) {
+                        || (place.certain().isEmpty()
+                                && division.name().length() > 2
+                                && !place.choices().contains(division.code()))) {
                     wrong.add(place + " " + place.certain());
                 }
             }
@@ -85,6 +88,8 @@ class DivisionsTest {
         "CN-GD,Shantou,CN-4405,Shantou",
         "CN-GD,'Chaonan, Shantou',CN-440514,'Chaonan, Shantou'",
         "CN-GD · 广东省,廣州,CN-4401,廣州",
+        "CN-440514 · 广东省汕头市潮南区,,CN-440514,汕头市潮南区",
+        "CN-4405,潮南区,CN-440514,潮南区",
         ",西安,CN-6101,西安",
         "海南区,,CN-150303,乌海市海南区",
         "上海,上海,CN-SH,上海",
@@ -112,6 +117,7 @@ class DivisionsTest {
     void aQuestionHasItsChoices() {
         assertThat(new TypedPlace("", "朝阳区").choices()).containsExactly("CN-110105", "CN-220104");
         assertThat(new TypedPlace("广东省长沙市", "").choices()).containsExactly("CN-GD", "CN-4301");
+        assertThat(Divisions.proposals("汕头")).startsWith("CN-4405").contains("CN-440514");
         assertThat(new TypedPlace("", "Springfield", "US").choices()).contains("US-IL.springfield");
     }
 
@@ -142,7 +148,8 @@ class DivisionsTest {
         TypedAreas areas = new TypedAreas(Set.of(codes.split(" ", -1)), List.of());
         assertThat(TypedAreas.read(typed)).isEqualTo(areas);
         for (Language language : Language.CONSOLE) {
-            assertThat(TypedAreas.read(TypedAreas.write(areas.codes(), language))).isEqualTo(areas);
+            assertThat(TypedAreas.read(TypedAreas.write(areas.codes(), language)))
+                    .isEqualTo(areas);
         }
     }
 
@@ -156,7 +163,8 @@ class DivisionsTest {
 
     @Test
     void divisionsLieInEachOther() {
-        assertThat(List.of("*", "CN", "CN-GD", "CN-4405", "CN-440514")).allMatch(area -> Areas.contains(area, "CN-440514"));
+        assertThat(List.of("*", "CN", "CN-GD", "CN-4405", "CN-440514"))
+                .allMatch(area -> Areas.contains(area, "CN-440514"));
         assertThat(Areas.overlap("CN-4405", "CN-4403")).isFalse();
         assertThat(Areas.overlap("CN-4405", "CN-GD")).isTrue();
         assertThat(Areas.contains("CN-4405", "CN-GD")).isFalse();

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

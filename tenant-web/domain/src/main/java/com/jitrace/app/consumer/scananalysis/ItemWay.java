@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.mark.GoodsMark;
 import java.util.Set;

@@ -41,8 +41,7 @@ final class PlaceAndTime {
                 required || !city.isEmpty() || !row.text(MovementColumns.REGION).isEmpty();
         TypedPlace typed =
                 new TypedPlace(row.text(MovementColumns.REGION), city, placed ? row.text(MovementColumns.COUNTRY) : "");
-        Optional<PlaceInput> place =
-                places.computeIfAbsent(typed, one -> one.certain().flatMap(code -> PlaceInput.read(code, one.city())));
+        Optional<PlaceInput> place = places.computeIfAbsent(typed, PlaceInput::read);
         if (place.isEmpty() && (required || !typed.region().isEmpty())) {
             MovementProblem problem =
                     typed.region().isEmpty() ? MovementProblem.REGION_MISSING : MovementProblem.REGION_UNKNOWN;

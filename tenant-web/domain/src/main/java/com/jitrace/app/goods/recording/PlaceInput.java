@@ -2,6 +2,7 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -42,6 +43,11 @@ public record PlaceInput(String region, String city, Map<OrganisationId, PlaceIn
         return REGION.matcher(tidy).matches() && line.length() <= CITY_CHARACTERS_MAX
                 ? Optional.of(new PlaceInput(tidy, line))
                 : Optional.empty();
+    }
+
+    /** Empty when the texts name no place for certain, or the city is too long. */
+    public static Optional<PlaceInput> read(TypedPlace typed) {
+        return typed.certain().flatMap(region -> read(region, typed.recordedCity()));
     }
 
     public static PlaceInput of(Site site) {

@@ -1,21 +1,50 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.Cities;
+import com.jitrace.app.geo.Gcj02;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Spelling;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A position as a device reports it: degrees of WGS 84, metres, and milliseconds since 1970. */
-public record ReportedPosition(double latitude, double longitude, double accuracy, long at) {
+/**
+ * A position as a device reports it: degrees of WGS 84, metres, and milliseconds since 1970.
+ *
+ * @param unreadable why the point could not be read; it is then refused like any bad point, and the others of its report are stored
+ */
+public record ReportedPosition(
+        double latitude, double longitude, double accuracy, long at, Optional<Sentence> unreadable) {
     private static final int ACCURACY_METRES_MAX = 10_000;
     private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
     /** A shipment is often recorded after the lorry has left. */
     private static final Duration BEFORE_SHIPMENT_MAX = Duration.ofHours(12);
 
+    public ReportedPosition(double latitude, double longitude, double accuracy, long at) {
+        this(latitude, longitude, accuracy, at, Optional.empty());
+    }
+
+    public static ReportedPosition unreadable(String textKey) {
+        return new ReportedPosition(0, 0, 0, Long.MAX_VALUE, Optional.of(Sentence.of(textKey)));
+    }
+
+    /** This position, if its degrees are those of the named system: WGS 84, also for "", or GCJ-02. */
+    public ReportedPosition inDatum(String datum) {
+        return switch (Spelling.fold(datum)) {
+            case "", "wgs84" -> this;
+            case "gcj02" -> {
+                Cities.Point point = Gcj02.toWgs84(new Cities.Point(latitude, longitude));
+                yield new ReportedPosition(point.latitude(), point.longitude(), accuracy, at, unreadable);
+            }
+            default -> unreadable("waypoint.datum");
+        };
+    }
+
     Optional<Sentence> fault(Transport transport, long now) {
-        if (!(Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180)) {
+        if (unreadable.isPresent()) {
+            return unreadable;
+        } else if (!(Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180)) {
             return Optional.of(Sentence.of("waypoint.range"));
         } else if (latitude == 0 && longitude == 0) {
             return Optional.of(Sentence.of("waypoint.no-fix"));

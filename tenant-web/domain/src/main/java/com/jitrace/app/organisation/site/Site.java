@@ -44,6 +44,10 @@ public record Site(
         return new Site(other, party, kind, name, region, city, gln, link, closed, editable);
     }
 
+    Site withCity(String other) {
+        return new Site(id, party, kind, name, region, other, gln, link, closed, editable);
+    }
+
     /** As the partner sees a site that its brand listed. */
     Site seenByItsPartner() {
         return new Site(id, "", kind, name, region, city, gln, link, closed, false);

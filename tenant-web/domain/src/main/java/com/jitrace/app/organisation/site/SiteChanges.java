@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,12 +22,17 @@ import java.util.stream.Stream;
 final class SiteChanges {
     record SiteChange(Optional<Site> before, Site after) {}
 
+    private record Place(String region, String city) {}
+
+    /** Finding similar names takes milliseconds, so a long file gets choices only for its first faults. */
+    private static final int FAULTS_WITH_CHOICES_MAX = 100;
+
     private final Supplier<String> newId;
     private final Map<String, String> partiesByName = new HashMap<>();
     private final Map<String, Set<String>> idsByKey = new HashMap<>();
     private final Map<String, Site> byGln = new HashMap<>();
     private final Map<String, Site> byId = new HashMap<>();
-    private final Map<TypedPlace, Optional<String>> regions = new HashMap<>();
+    private final Map<TypedPlace, Optional<Place>> places = new HashMap<>();
     private final Map<String, Integer> lines = new LinkedHashMap<>();
     private final List<Site> changed = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
@@ -68,7 +75,8 @@ final class SiteChanges {
         SiteForm form =
                 Optional.ofNullable(byGln.get(row.gln())).map(row::completedBy).orElse(row);
         return read(line, form).flatMap(typed -> {
-            Optional<Site> known = meantBy(typed);
+            // a release stored the city as its column had it, and none for an address in the region's column
+            Optional<Site> known = meantBy(typed).or(() -> meantBy(typed.withCity(form.city())));
             return accept(
                     line, known, known.map(old -> over(old, typed, form)).orElseGet(() -> typed.withId(newId.get())));
         });
@@ -110,7 +118,7 @@ final class SiteChanges {
                 row.kind().isEmpty() ? old.kind() : typed.kind(),
                 typed.name(),
                 typed.region(),
-                row.city().isEmpty() ? old.city() : typed.city(),
+                typed.city().isEmpty() ? old.city() : typed.city(),
                 row.gln().isEmpty() ? old.gln() : typed.gln(),
                 row.link().isEmpty() ? old.link() : typed.link(),
                 false,
@@ -134,11 +142,11 @@ final class SiteChanges {
 
     private Optional<Site> read(int line, SiteForm form) {
         List<FieldFault> found = form.faults();
-        Optional<String> region = regions.computeIfAbsent(form.place(), TypedPlace::certain);
+        Optional<Place> place = places.computeIfAbsent(
+                form.place(), typed -> typed.certain().map(region -> new Place(region, typed.recordedCity())));
         String party = form.partner().isEmpty() ? "" : partiesByName.get(Spelling.fold(form.partner()));
-        if (region.isEmpty()) {
-            found.add(FieldFault.of(
-                    "region", "sites.region-bad", (form.region() + " " + form.city() + " " + form.country()).strip()));
+        if (place.isEmpty()) {
+            found.add(placeFault(form));
         }
         if (party == null) {
             found.add(FieldFault.of("partner", "sites.partner-bad", form.partner()));
@@ -151,12 +159,25 @@ final class SiteChanges {
                         party,
                         form.knownKind().orElseThrow(),
                         form.name(),
-                        region.orElseThrow(),
-                        form.city(),
+                        place.orElseThrow().region(),
+                        place.orElseThrow().city(),
                         form.gln(),
                         form.link(),
                         false,
                         true));
+    }
+
+    private FieldFault placeFault(SiteForm form) {
+        String typed = (form.region() + " " + form.city() + " " + form.country()).strip();
+        TypedPlace place = form.place();
+        return faults.size() >= FAULTS_WITH_CHOICES_MAX || place.choices().isEmpty()
+                ? FieldFault.of("region", "sites.region-bad", typed, "")
+                : FieldFault.of(
+                        "region",
+                        "sites.region-bad",
+                        typed,
+                        Translated.by(language ->
+                                Texts.in(language).say("sites.region-choices", place.choicesAsTyped(language))));
     }
 
     List<Site> changed() {

@@ -32,6 +32,7 @@ public class SiteImporter implements Importer {
             FileField.of("country", Header.COUNTRY),
             FileField.of("region", Header.REGION),
             FileField.of("city", Header.CITY),
+            FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
             FileField.of("gln", Header.GLN),
             FileField.of("link", Header.LINK, Header.WEBSITE),
             FileField.of("partner", Header.PARTNER, Header.DISTRIBUTOR));
@@ -79,10 +80,11 @@ public class SiteImporter implements Importer {
     }
 
     private static SiteForm form(FieldRow row) {
+        boolean byAddress = row.text("region").isEmpty() && row.text("city").isEmpty();
         return new SiteForm(
                 row.text("name"),
                 row.text("kind"),
-                row.text("region"),
+                row.text(byAddress ? "address" : "region"),
                 row.text("city"),
                 row.text("gln"),
                 row.text("link"),

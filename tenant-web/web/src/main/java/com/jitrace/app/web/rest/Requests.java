@@ -39,12 +39,17 @@ public final class Requests {
         if (value instanceof JsonNumber) {
             return BodyForm.whole(value, field, Long.MAX_VALUE).longValue();
         }
+        return readTime(value, now).orElseThrow(() -> wrongForm(field, "a time like 2026-12-18T14:00:00+01:00"));
+    }
+
+    /** Like {@link #time}, but empty for a value of another form. */
+    public static Optional<Long> readTime(JsonValue value, long now) {
+        if (value instanceof JsonNumber number) {
+            return Optional.of(number).filter(JsonNumber::isIntegral).map(whole -> (long) whole.doubleValue());
+        }
         List<WrittenTime> meanings =
                 value instanceof JsonString text ? WrittenTime.meanings(text.getString()) : List.of();
-        if (meanings.size() != 1) {
-            throw wrongForm(field, "a time like 2026-12-18T14:00:00+01:00");
-        }
-        return meanings.getFirst().millis(ZoneOffset.UTC, now);
+        return meanings.size() == 1 ? Optional.of(meanings.getFirst().millis(ZoneOffset.UTC, now)) : Optional.empty();
     }
 
     /** The tag of the language that a translation names. */

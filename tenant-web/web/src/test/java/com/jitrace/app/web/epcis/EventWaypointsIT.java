@@ -12,8 +12,10 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class EventWaypointsIT {
@@ -30,7 +32,7 @@ class EventWaypointsIT {
         JsonObject job = sender.captured(
                 TestEpcis.shipping(EpcisEvent.PARTY_URN + brand.partner().party, pallet),
                 at("geo:48.1,11.5;u=12.5", step("transporting", epc(goods, 0))),
-                at("geo:48.1,11.5;crs=gcj02", step("transporting", pallet)),
+                at("geo:48.1,11.5;crs=bd09", step("transporting", pallet)),
                 at("geo:148.1,11.5", step("transporting", pallet)),
                 at("geo:48.1,11.5", step("transporting", epc(goods, 1))));
 
@@ -58,9 +60,30 @@ class EventWaypointsIT {
                                         .add("type", "bol")
                                         .add("bizTransaction", "urn:epcglobal:cbv:bt:4012345000009:" + goods.ref()))));
 
+        APPLICATION.clock().move(Duration.ofMinutes(1));
+        carrier.captured(at("geo:48.13,11.5", step("sensor_reporting", pallet)));
+        APPLICATION.clock().move(Duration.ofMinutes(1));
+        JsonObject sensed = carrier.captured(
+                step("sensor_reporting", pallet).add("sensorElementList", sensor("DD", 48.14)),
+                step("sensor_reporting", pallet).add("sensorElementList", sensor("C81", 0.84)));
+        assertThat(TestEpcis.faults(sensed, "warnings")).containsExactly("2 waypoint.sensor-form");
+
         assertThat(brand.partner().distributor.list(transport + "/waypoints"))
                 .map(one -> one.getJsonObject("position"))
                 .map(position -> position.get("latitude") + " ±" + position.get("accuracy"))
-                .containsExactly("48.1 ±13", "48.11 ±0", "48.12 ±0");
+                .containsExactly("48.1 ±13", "48.11 ±0", "48.12 ±0", "48.13 ±0", "48.14 ±0");
+    }
+
+    /** As in GS1's SensorDataExample14. */
+    private static JsonArrayBuilder sensor(String unit, double latitude) {
+        JsonArrayBuilder reports = JsonFactory.array();
+        Map.of("latitude", latitude, "longitude", 11.5)
+                .forEach((component, value) -> reports.add(JsonFactory.object()
+                        .add("type", "Angle")
+                        .add("value", value)
+                        .add("component", component)
+                        .add("uom", unit)
+                        .add("coordinateReferenceSystem", "http://www.opengis.net/def/crs/OGC/1.3/CRS84")));
+        return JsonFactory.array().add(JsonFactory.object().add("sensorReport", reports));
     }
 }

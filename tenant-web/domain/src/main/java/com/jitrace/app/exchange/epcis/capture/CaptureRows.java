@@ -161,7 +161,8 @@ record CaptureRows(Session session, long number) {
     /** The pending events that may have a position, and are neither refused nor waiting. */
     Map<Integer, KeptEvent> withPositions() {
         return pending(Sql.of(
-                "INSTR(CAST(body AS BINARY), 'geo:') > 0 AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
+                "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
+                        + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
                 number));
     }
 

@@ -23,22 +23,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns the events of goods on their way whose read point is a geo URI (RFC 5870) into waypoints. Taking the same events again adds nothing. */
+/** Turns the events of goods on their way that have {@linkplain EventPositions positions} into waypoints. Taking the same events again adds nothing. */
 @ApplicationScoped
 class EventWaypoints {
-    private static final Set<String> STEPS = Set.of("loading", "departing", "transporting", "arriving", "unloading");
-    private static final Pattern GEO =
-            Pattern.compile("(?i)geo:(-?#),(-?#)(?:,-?#)?(?:;crs=wgs84)?(?:;u=(#))?(?!.*;crs=)(?:;.*)?"
-                    .replace("#", "[0-9]+(?:\\.[0-9]+)?"));
+    private static final Set<String> STEPS =
+            Set.of("loading", "departing", "transporting", "arriving", "unloading", "sensor_reporting");
 
     /** The goods of one event travel together, so some of them are enough to find the transport. */
     private static final int EPCS_MAX = 200;
@@ -64,22 +58,23 @@ class EventWaypoints {
         Map<NamedByEvent, List<Placed>> byGoods = new LinkedHashMap<>();
         events.forEach((place, kept) -> {
             EpcisEvent event = kept.event();
-            String uri = String.join("", event.texts("readPoint/id"));
-            if (uri.startsWith("geo:") && STEPS.contains(event.word("bizStep")) && !event.declaresError()) {
+            if (STEPS.contains(event.word("bizStep")) && !event.declaresError()) {
                 NamedByEvent named = new NamedByEvent(
                         event.epcs(EpcisEvent.EPC_FIELDS).stream()
                                 .limit(EPCS_MAX)
                                 .toList(),
                         event.texts("bizTransactionList/bizTransaction"));
-                position(uri, event.time())
-                        .ifPresentOrElse(
-                                position -> byGoods.computeIfAbsent(named, first -> new ArrayList<>())
-                                        .add(new Placed(place, position)),
-                                () -> remarks.add(warning(place, Sentence.of("waypoint.geo-form"))));
+                for (ReportedPosition position : EventPositions.of(event)) {
+                    position.unreadable()
+                            .ifPresentOrElse(
+                                    why -> remarks.add(warning(place, why)),
+                                    () -> byGoods.computeIfAbsent(named, first -> new ArrayList<>())
+                                            .add(new Placed(place, position)));
+                }
             }
         });
         byGoods.forEach((named, placed) -> remarks.addAll(add(named, placed)));
-        return remarks;
+        return remarks.stream().distinct().toList();
     }
 
     private List<EventFault> add(NamedByEvent named, List<Placed> placed) {
@@ -101,16 +96,6 @@ class EventWaypoints {
                                     refusals.isEmpty() ? Sentence.of("waypoint.no-transport") : refusals.getFirst());
                 })
                 .toList();
-    }
-
-    private static Optional<ReportedPosition> position(String uri, long at) {
-        return Optional.of(GEO.matcher(uri))
-                .filter(Matcher::matches)
-                .map(geo -> new ReportedPosition(
-                        Double.parseDouble(geo.group(1)),
-                        Double.parseDouble(geo.group(2)),
-                        Double.parseDouble(Objects.requireNonNullElse(geo.group(3), "0")),
-                        at));
     }
 
     /** A tracking number is the last part of a business transaction, an SSCC, a GINC or a GSIN. */
@@ -141,6 +126,8 @@ class EventWaypoints {
 
     private static EventFault warning(int place, Sentence why) {
         return new EventFault(
-                place, why.key(), "The event is stored, but gives no waypoint. " + why.in(Texts.in(Language.ENGLISH)));
+                place,
+                why.key(),
+                "The event is stored, but a position of it gives no waypoint. " + why.in(Texts.in(Language.ENGLISH)));
     }
 }

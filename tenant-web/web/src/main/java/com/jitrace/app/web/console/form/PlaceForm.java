@@ -19,10 +19,7 @@ public final class PlaceForm {
 
     /** The place; empty when none was typed, or when {@link #unread}. */
     public Optional<PlaceInput> where() {
-        return new TypedPlace(region, city)
-                .certain()
-                .filter(code -> !hasMovedOn())
-                .flatMap(code -> PlaceInput.read(code, city));
+        return PlaceInput.read(new TypedPlace(region, city)).filter(place -> !hasMovedOn());
     }
 
     public void show(PlaceInput place, Language language) {
@@ -52,9 +49,9 @@ public final class PlaceForm {
         return typed && where().isEmpty();
     }
 
-    /** The regions with a city of the typed name, else similar regions; best first. */
-    public List<String> meant() {
-        return new TypedPlace(hasMovedOn() ? "" : region, city).candidates();
+    /** The places that have the typed name, else similar regions, as texts to type; "" if there are none. */
+    public String meant(Language language) {
+        return new TypedPlace(hasMovedOn() ? "" : region, city).choicesAsTyped(language);
     }
 
     public String getRegion() {

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -105,9 +104,7 @@ public class MovementOutcome {
 
     /** Shows that the place is unknown, with similar ones. */
     public @Nullable String noPlace(PlaceForm place) {
-        String near = place.meant().stream()
-                .map(code -> code + " · " + Regions.name(code, shell.text().language()))
-                .collect(Collectors.joining("; "));
+        String near = place.meant(shell.text().language());
         String typed = place.typed();
         return shell.refuseAt(
                 shell.parameter("place-field"),

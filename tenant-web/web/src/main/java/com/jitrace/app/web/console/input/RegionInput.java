@@ -1,7 +1,11 @@
 package com.jitrace.app.web.console.input;
 
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Language;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The tag {@code j:region}. It also takes a text that it has not suggested, which the use case then reads. */
 public class RegionInput extends SuggestingInput {
@@ -15,10 +19,14 @@ public class RegionInput extends SuggestingInput {
 
     @Override
     public List<String> suggest(String typed) {
-        return typed.length() > CHARACTERS_MAX
-                ? List.of()
-                : Regions.proposals(typed.strip(), InputTexts.current().language()).stream()
-                        .map(region -> region.code() + " · " + region.name())
-                        .toList();
+        if (typed.length() > CHARACTERS_MAX) {
+            return List.of();
+        }
+        Language language = InputTexts.current().language();
+        return Stream.concat(
+                        Regions.proposals(typed.strip(), language).stream().map(Regions.Choice::code),
+                        Divisions.proposals(typed).stream())
+                .map(area -> Areas.asTyped(area, language))
+                .toList();
     }
 }

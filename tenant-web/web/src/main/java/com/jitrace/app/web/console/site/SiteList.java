@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.site;
 
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.site.ManagingSites;
@@ -63,6 +64,11 @@ public class SiteList {
 
     public String where(Site site) {
         return Regions.withCity(site.city(), site.region(), shell.text().language());
+    }
+
+    /** As the import reads it back. */
+    public String regionCode(Site site) {
+        return Areas.onChain(site.region());
     }
 
     /** The partner that runs it, or who listed it; "" for an own site. */

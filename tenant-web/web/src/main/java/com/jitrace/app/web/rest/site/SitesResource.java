@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.site;
 
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -50,6 +51,10 @@ public class SitesResource {
             String name,
             String region,
             String city,
+
+            @Schema(description = "The prefecture, county or town of that city, like CN-4405; or empty")
+            String division,
+
             String gln,
             String link,
             boolean closed,
@@ -64,6 +69,7 @@ public class SitesResource {
                     site.name(),
                     site.region(),
                     site.city(),
+                    Divisions.of(site.region(), site.city()).orElse(""),
                     site.gln(),
                     site.link(),
                     site.closed(),
@@ -80,7 +86,7 @@ public class SitesResource {
             @Schema(description = "SHOP, ONLINE_SHOP or WAREHOUSE")
             String kind,
 
-            @Schema(description = "An ISO 3166-2 code, or a name that only one region has")
+            @Schema(description = "An ISO 3166-2 code, a name that only one region has, or a Chinese address")
             String region,
 
             Optional<String> city,
@@ -144,7 +150,7 @@ public class SitesResource {
     @Operation(
             operationId = "importSites",
             summary = "Import sites from CSV or XLSX",
-            description = "The columns are name, kind, country, region, city, gln, link and partner.")
+            description = "The columns are name, kind, country, region, city, address, gln, link and partner.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
         return ListAnswer.of(

@@ -13,6 +13,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -27,7 +28,10 @@ public class DriverWaypointsResource {
             String link,
 
             @Schema(description = "Up to 1,000; none to ask whether the link works")
-            List<PositionRequest> points) {}
+            List<PositionRequest> points,
+
+            @Schema(description = PositionRequest.DATUM_OF_REQUEST)
+            Optional<String> datum) {}
 
     @Inject
     private DriverLinks links;
@@ -40,7 +44,7 @@ public class DriverWaypointsResource {
     @Operation(operationId = "addDriverWaypoints", summary = "Add positions with a driver's link")
     @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
     public Response add(DriverWaypointsRequest request, @BeanParam AnswerLanguage language) {
-        return links.add(request.link(), PositionRequest.read(request.points(), clock.millis()))
+        return links.add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
                 .map(added -> WaypointsAdded.of(added, language))
                 .orElseGet(() -> Answers.refused(
                         "LINK_ENDED", "The link has ended", List.of(Answers.Fault.of("link", "transport.link-ended"))));

@@ -2,35 +2,81 @@ package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.ReportedPosition;
 import com.jitrace.app.web.rest.Requests;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-@Schema(description = "A position in degrees of WGS 84; convert GCJ-02 first")
+/** Its fields take any JSON value, because a point of the wrong form must not fail the others of its request. */
+@Schema(description = "A position in degrees")
 public record PositionRequest(
-        double latitude,
-        double longitude,
-        @Schema(description = "In metres") Optional<Double> accuracy,
+        @Schema(implementation = Double.class) Optional<JsonValue> latitude,
+        @Schema(implementation = Double.class) Optional<JsonValue> longitude,
+
+        @Schema(implementation = Double.class, description = "In metres")
+        Optional<JsonValue> accuracy,
 
         @Schema(
                 oneOf = {Long.class, String.class},
                 implementation = Object.class,
                 description =
-                        "When it was taken: milliseconds since 1970, or a time like 2026-12-18T14:00:00+01:00; now if it is left out")
-        Optional<JsonValue> at) {
-    private static final int POINTS_MAX = 1_000;
+                        "When it was taken: milliseconds since 1970, or a time like 2026-12-18T14:00:00+01:00. One point of a request may lack it, and counts as taken now.")
+        Optional<JsonValue> at,
 
-    static List<ReportedPosition> read(List<PositionRequest> points, long now) {
+        @Schema(
+                oneOf = {Long.class, String.class},
+                implementation = Object.class,
+                description = "Another name for at")
+        Optional<JsonValue> timestamp,
+
+        @Schema(description = "WGS84 or GCJ02; that of the request if it is left out")
+        Optional<String> datum) {
+
+    static final String DATUM_OF_REQUEST = "The coordinate system of the points: WGS84, which is the default, or GCJ02";
+
+    private static final int POINTS_MAX = 1_000;
+    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,6}(\\.[0-9]{1,20})?");
+
+    static List<ReportedPosition> read(List<PositionRequest> points, Optional<String> datum, long now) {
         if (points.size() > POINTS_MAX) {
             throw Requests.wrongForm("points", "a list of up to " + POINTS_MAX + " positions");
         }
+        boolean severalUntimed =
+                points.stream().filter(point -> point.time().isEmpty()).count() > 1;
         return points.stream()
-                .map(one -> new ReportedPosition(
-                        one.latitude,
-                        one.longitude,
-                        one.accuracy.orElse(0.0),
-                        one.at.map(time -> Requests.time(time, "at", now)).orElse(now)))
+                .map(point -> severalUntimed && point.time().isEmpty()
+                        ? ReportedPosition.unreadable("waypoint.no-time")
+                        : point.read(datum.orElse(""), now))
                 .toList();
+    }
+
+    private Optional<JsonValue> time() {
+        return at.or(() -> timestamp);
+    }
+
+    private ReportedPosition read(String datumOfRequest, long now) {
+        Optional<Double> north = latitude.flatMap(PositionRequest::number);
+        Optional<Double> east = longitude.flatMap(PositionRequest::number);
+        Optional<Long> taken = time().isEmpty() ? Optional.of(now) : Requests.readTime(time().get(), now);
+        if (north.isEmpty() || east.isEmpty()) {
+            return ReportedPosition.unreadable("waypoint.no-position");
+        } else if (taken.isEmpty()) {
+            return ReportedPosition.unreadable("waypoint.time-form");
+        }
+        double metres = accuracy.map(value -> number(value).orElse(Double.NaN)).orElse(0.0);
+        return new ReportedPosition(north.get(), east.get(), metres, taken.get()).inDatum(datum.orElse(datumOfRequest));
+    }
+
+    /** Many trackers send their numbers as texts. */
+    private static Optional<Double> number(JsonValue value) {
+        return switch (value) {
+            case JsonNumber number -> Optional.of(number.doubleValue());
+            case JsonString text
+            when DECIMAL.matcher(text.getString()).matches() -> Optional.of(Double.valueOf(text.getString()));
+            default -> Optional.empty();
+        };
     }
 }

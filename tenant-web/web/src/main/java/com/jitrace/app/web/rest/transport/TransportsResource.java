@@ -93,7 +93,10 @@ public class TransportsResource {
 
     public record WaypointsRequest(
             @Schema(description = "Up to 1,000, in any order")
-            List<PositionRequest> points) {}
+            List<PositionRequest> points,
+
+            @Schema(description = PositionRequest.DATUM_OF_REQUEST)
+            Optional<String> datum) {}
 
     public record WaypointAnswer(
             TransportAnswer.TransportPosition position,
@@ -283,7 +286,7 @@ public class TransportsResource {
                 ? Waypoint.WaypointSource.APP
                 : Waypoint.WaypointSource.REST;
         return WaypointsAdded.of(
-                adding.add(id, PositionRequest.read(request.points(), clock.millis()), source)
+                adding.add(id, PositionRequest.read(request.points(), request.datum(), clock.millis()), source)
                         .orElseThrow(Requests::notFound),
                 language);
     }

@@ -23,8 +23,8 @@ class PlaceFormTest {
     void halfANameOrANameOfSeveralPlacesIsAskedBack() {
         assertThat(typed("Stuttga").unread()).isTrue();
         assertThat(typed("Springfield").unread()).isTrue();
-        assertThat(typed("Springfield").meant()).hasSizeGreaterThan(1);
-        assertThat(typed("Hessen").meant()).contains("DE-HE");
+        assertThat(typed("Springfield").meant(Language.ENGLISH)).contains("US-IL · ", "US-MO · ");
+        assertThat(typed("Hessen").meant(Language.ENGLISH)).contains("DE-HE");
     }
 
     @Test
@@ -35,6 +35,6 @@ class PlaceFormTest {
         assertThat(form.where()).contains(new PlaceInput("DE-HH", "Hamburg"));
         form.setCity("Munich");
         assertThat(form.unread()).isTrue();
-        assertThat(form.meant()).containsExactly("DE-BY");
+        assertThat(form.meant(Language.ENGLISH)).isEqualTo("DE-BY · Bavaria, Germany");
     }
 }

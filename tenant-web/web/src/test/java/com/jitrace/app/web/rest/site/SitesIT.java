@@ -14,6 +14,8 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Warehouses and shops: their lists, their staff, the till, and what consumers see of them. */
@@ -49,6 +51,24 @@ class SitesIT {
                 .as("columns that a file lacks keep their values")
                 .map(site -> site.getString("name") + " " + site.getString("region") + " " + site.getString("city"))
                 .containsExactly("春熙路旗舰店 CN-SC 成都");
+    }
+
+    @Test
+    void aChineseAddressInOneTextGivesProvinceAndCityAndAnUnclearOneItsChoices() {
+        assertThat(ADMIN.csv("sites/imports", "店名,地址", "鼓楼店,鼓楼区").expect(422).text())
+                .contains("CN-320106", "CN-350102");
+
+        ADMIN.csv("sites/imports", "店名,地址", "峡山店,广东省汕头市潮南区峡山街道1号", "'@新乡店,河南省新乡市")
+                .expect(200);
+        ADMIN.record("sales", tea.items(0, 0).and("region", "广东汕头潮南区峡山街道1号"));
+
+        assertThat(ADMIN.list("sites"))
+                .map(site -> Stream.of("name", "region", "city", "division")
+                        .map(site::getString)
+                        .collect(Collectors.joining(" ")))
+                .contains("峡山店 CN-GD 汕头市潮南区 CN-440514", "@新乡店 CN-HA 新乡市 CN-4107");
+        JsonObject sale = tea.verdict(0).getJsonObject("sale");
+        assertThat(sale.getString("region") + " " + sale.getString("city")).isEqualTo("CN-GD 汕头市潮南区");
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -92,6 +93,46 @@ class TransportsIT {
                     .containsOnly(404);
             assertThat(stranger.get("transports").text()).doesNotContain(transport.id());
         }
+    }
+
+    @Test
+    void pointsAreTakenAsTrackersSendThem() {
+        Body untimed = Body.of("latitude", 39.9).and("longitude", 116.4);
+        long earlier = APPLICATION.clock().millis() - Duration.ofMinutes(30).toMillis();
+        List<Body> points = List.of(
+                // WGS 84 has this point at 39.915, 116.404
+                point(39.916404, 116.410244, 40),
+                Body.of("latitude", "39.92")
+                        .and("longitude", "116.41")
+                        .and("timestamp", earlier)
+                        .and("datum", "WGS 84"),
+                Body.of("at", earlier),
+                untimed,
+                untimed,
+                untimed.and("at", "soon"),
+                point(39.9, 116.4, 10).and("datum", "BD09"));
+
+        Reply added = SENDER.post(
+                transport.path() + "/waypoints", Body.of("points", points).and("datum", "GCJ-02"));
+
+        assertThat(added.expect(200).rows("refused"))
+                .map(one -> one.getString("code"))
+                .containsExactly(
+                        "waypoint.no-position",
+                        "waypoint.no-time",
+                        "waypoint.no-time",
+                        "waypoint.time-form",
+                        "waypoint.datum");
+        assertThat(RECEIVER.list(transport.path() + "/waypoints"))
+                .map(one -> one.getJsonObject("position"))
+                .map(position -> String.format(
+                        Locale.ROOT,
+                        "%.5f %.5f",
+                        position.getJsonNumber("latitude").doubleValue(),
+                        position.getJsonNumber("longitude").doubleValue()))
+                .containsExactly("39.91500 116.40400", "39.92000 116.41000");
+        assertThat(transport.add(SENDER, untimed).expect(200).object().getInt("stored"))
+                .isOne();
     }
 
     @Test
