@@ -65,6 +65,11 @@ public class SharedSite implements BrandSite, BeforeAllCallback, AfterAllCallbac
                 .toList();
     }
 
+    /** The demo makes its Chinese brand last. */
+    public boolean hasDistillery() {
+        return !Client.demo(url()).getJsonArray("cities").isEmpty();
+    }
+
     public String clientAddress() {
         return address;
     }

@@ -2,16 +2,13 @@ package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.jitrace.acceptance.Client;
-import com.jitrace.acceptance.Deadline;
 import com.jitrace.acceptance.SharedSite;
+import com.jitrace.launcher.process.Deadline;
 import com.microsoft.playwright.Page;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A newcomer follows the tour to the demo's distillery, and manages its dealers' cities in Chinese. */
@@ -21,11 +18,8 @@ class CityDealersIT {
     static final SharedSite site = new SharedSite();
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theTourShowsADiversionBetweenCitiesAndAManagerMovesADealer() {
-        Assertions.assertThat(Deadline.await(
-                        Duration.ofMinutes(15),
-                        () -> !Client.demo(site.url()).getJsonArray("cities").isEmpty()))
+        Assertions.assertThat(Deadline.await(Duration.ofMinutes(5), site::hasDistillery))
                 .isTrue();
         // without the site's header of a proxy, because the demo is shown to this machine only
         String url = site.url();

@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.alert;
 
-import java.util.stream.Collectors;
-import java.util.Collection;
-import java.util.Optional;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -121,7 +121,13 @@ public record AlertFinding(
         }
         Reason territory = new Reason(TERRITORY, areas.stream().sorted().collect(Collectors.joining(" ")));
         return new AlertFinding(
-                kind, subject, strength, partner, goods, extent, Stream.concat(reasons.stream(), Stream.of(territory)).toList());
+                kind,
+                subject,
+                strength,
+                partner,
+                goods,
+                extent,
+                Stream.concat(reasons.stream(), Stream.of(territory)).toList());
     }
 
     List<String> territory() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.organisation.notification.AlertRoute;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.notification.AlertRoute;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifying;
@@ -89,11 +89,10 @@ class AlertNotifications implements Subscriber {
         String subject = finding.kind() + " " + (names.isEmpty() ? "#" + alert.id() : names);
         // a destination that is a whole region is named by its city with the most items
         String argument = finding.destination()
-                .map(destination -> new AlertRoute(finding.territory(), finding.extent().places().getFirst()).appendTo(subject))
+                .map(destination -> new AlertRoute(
+                                finding.territory(), finding.extent().places().getFirst())
+                        .appendTo(subject))
                 .orElse(subject);
-        return new NewNotification(
-                kind,
-                argument,
-                "/console/case.xhtml?id=" + alert.id());
+        return new NewNotification(kind, argument, "/console/case.xhtml?id=" + alert.id());
     }
 }

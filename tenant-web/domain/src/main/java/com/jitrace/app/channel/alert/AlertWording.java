@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;

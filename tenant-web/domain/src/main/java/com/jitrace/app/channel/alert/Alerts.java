@@ -137,7 +137,9 @@ public record Alerts(Session session) {
                 finding.extent().items(),
                 finding.extent().times(),
                 String.join(" ", finding.extent().regions()),
-                finding.extent().divisions().isEmpty() ? "" : String.join(" ", finding.extent().places()),
+                finding.extent().divisions().isEmpty()
+                        ? ""
+                        : String.join(" ", finding.extent().places()),
                 finding.reasons().stream()
                         .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")),

@@ -1,10 +1,9 @@
 package com.jitrace.app.channel.casefacts;
 
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
-import java.util.List;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.mark.GoodsMarks;
@@ -13,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnRows;
 import com.jitrace.app.sync.readmodel.Holdings;
 import java.time.Duration;
+import java.util.List;
 
 /** Says in SQL which items an alert is about. */
 final class AlertStretches {
@@ -82,9 +82,13 @@ final class AlertStretches {
         if (finding.destination().isEmpty()) {
             return finding.isOfPartner() ? ofPartner(alert) : ofLot(finding);
         }
-        boolean oneLot = !finding.goods().lot().isEmpty() || !finding.goods().ref().isEmpty();
+        boolean oneLot =
+                !finding.goods().lot().isEmpty() || !finding.goods().ref().isEmpty();
         return (oneLot ? ofLot(finding) : ofPartner(alert))
-                .andIf(true, "?", DestinationQueries.in(List.of(finding.destination().get())));
+                .andIf(
+                        true,
+                        "?",
+                        DestinationQueries.in(List.of(finding.destination().get())));
     }
 
     private static Sql ofPartner(Alert alert) {
@@ -105,7 +109,8 @@ final class AlertStretches {
     private static Sql sighted(Concern concern, Sql goods) {
         return Sql.of(
                 "SELECT ref, item_index AS first_index, item_index AS last_index,"
-                        + " GROUP_CONCAT(DISTINCT CONCAT(" + Sightings.AREA + ", IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
+                        + " GROUP_CONCAT(DISTINCT CONCAT(" + Sightings.AREA
+                        + ", IF(guessed, '~', '')) SEPARATOR ' ') AS places, holder FROM item_sighting"
                         + " WHERE concern = ? AND ? GROUP BY ref, item_index, holder",
                 concern.name(),
                 goods);

@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.casefacts;
 
-import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -73,11 +73,17 @@ public record CaseFacts(Session session, Alert alert, long now) {
 
     /** The same for any item. */
     public static List<DayChecks> checksOf(Session session, String ref, int index) {
-        return checks(session, Sql.of("SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?", ref, index));
+        return checks(
+                session,
+                Sql.of(
+                        "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
+                        ref,
+                        index));
     }
 
     private static List<DayChecks> checks(Session session, Sql items) {
-        return DayChecks.withCities(checksByRegion(session, items), new CityCheckQueries(session).byDay(items, CHECK_ROWS_MAX))
+        return DayChecks.withCities(
+                        checksByRegion(session, items), new CityCheckQueries(session).byDay(items, CHECK_ROWS_MAX))
                 .limit(CHECK_ROWS_MAX)
                 .toList();
     }

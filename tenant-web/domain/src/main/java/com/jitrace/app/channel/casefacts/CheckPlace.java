@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -45,7 +45,10 @@ public record CheckPlace(String area, boolean guessed) {
 
     /** The same places without their cities. */
     public static List<CheckPlace> regions(List<CheckPlace> places) {
-        return places.stream().map(place -> new CheckPlace(place.region(), place.guessed())).distinct().toList();
+        return places.stream()
+                .map(place -> new CheckPlace(place.region(), place.guessed()))
+                .distinct()
+                .toList();
     }
 
     public String in(Texts text) {

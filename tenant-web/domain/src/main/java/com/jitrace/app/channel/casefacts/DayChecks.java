@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.casefacts;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.List;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** How often some items were checked on one day (UTC) at one place. */
 public record DayChecks(LocalDate day, CheckPlace place, int checks) {
@@ -24,6 +24,8 @@ public record DayChecks(LocalDate day, CheckPlace place, int checks) {
         return sums.entrySet().stream()
                 .map(sum -> new DayChecks(sum.getKey().day(), sum.getKey().place(), sum.getValue()))
                 .filter(row -> row.checks > 0)
-                .sorted(Comparator.comparing(DayChecks::day).thenComparingInt(DayChecks::checks).reversed());
+                .sorted(Comparator.comparing(DayChecks::day)
+                        .thenComparingInt(DayChecks::checks)
+                        .reversed());
     }
 }

@@ -56,7 +56,9 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
 
     private double usual(String region, Route route) {
         DestinationShare others = queries.ofOthers(region, route);
-        return Divisions.capital(region).equals(Optional.of(route.destination())) ? others.asUsualInCapital() : others.asUsual();
+        return Divisions.capital(region).equals(Optional.of(route.destination()))
+                ? others.asUsualInCapital()
+                : others.asUsual();
     }
 
     /** @param recent all of the partner's items in the destination, which the alert shows unless an old lot has more */
@@ -72,14 +74,18 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
                 SightingFindings.extent(shown),
                 reasons(evidence, shown, sum));
         DestinationShare byVoices = evidence.countingOnly(evidence.there().voices());
-        return byVoices.isNoticeable(thresholds) && byVoices.standsOutFrom(evidence.usual()) ? finding : finding.uncorroborated();
+        return byVoices.isNoticeable(thresholds) && byVoices.standsOutFrom(evidence.usual())
+                ? finding
+                : finding.uncorroborated();
     }
 
     /** More than a weak alert needs the whole share, by voices and without the positions next to the territory. */
     private Strength strength(Evidence evidence) {
         Sightings sure = queries.withoutNeighbours(evidence.there());
         DestinationShare share = evidence.countingOnly(sure.voices());
-        return share.reaches(thresholds) && share.standsOutFrom(evidence.usual()) ? SightingFindings.byVoices(sure) : Strength.WEAK;
+        return share.reaches(thresholds) && share.standsOutFrom(evidence.usual())
+                ? SightingFindings.byVoices(sure)
+                : Strength.WEAK;
     }
 
     private static AlertFinding.Goods goods(Sightings.PartnerLot lot) {

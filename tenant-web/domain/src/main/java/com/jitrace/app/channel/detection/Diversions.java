@@ -1,8 +1,5 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.governance.territory.TerritoryQueries;
-import com.jitrace.app.consumer.scananalysis.GoodsSighted;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
@@ -10,9 +7,12 @@ import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.CountryShare;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.LotSightings;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     DestinationQueries destinations() {
         Duration time = Duration.ofMillis(now);
-        return new DestinationQueries(session, time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
+        return new DestinationQueries(
+                session, time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
     }
 
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
@@ -68,7 +69,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     /** What holds now about the subject of an earlier finding. */
     Optional<AlertFinding> again(AlertFinding earlier) {
         if (earlier.destination().isPresent()) {
-            return ofRoute(new DestinationQueries.Route(earlier.partner(), earlier.destination().get()));
+            return ofRoute(new DestinationQueries.Route(
+                    earlier.partner(), earlier.destination().get()));
         }
         return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
     }
@@ -77,17 +79,14 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         Sightings all = new Sightings(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
         return judge(
                 byShare(lot.holder(), all, Sightings::shares).or(() -> byCountry(lot, all, all::shareIn)),
-                () -> byShare(lot.holder(), all, Sightings::sharesByVoices).or(() -> byCountry(lot, all, all::shareByVoicesIn)),
+                () -> byShare(lot.holder(), all, Sightings::sharesByVoices)
+                        .or(() -> byCountry(lot, all, all::shareByVoicesIn)),
                 signs -> ofLot(lot, signs));
     }
 
     private static AlertFinding ofLot(Sightings.PartnerLot lot, Signs signs) {
         return SightingFindings.ofLot(
-                AlertKind.DIVERSION,
-                lot,
-                signs.strength(),
-                SightingFindings.extent(signs.outside()),
-                signs.reasons());
+                AlertKind.DIVERSION, lot, signs.strength(), SightingFindings.extent(signs.outside()), signs.reasons());
     }
 
     /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
@@ -101,7 +100,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     private AlertFinding withTerritory(AlertFinding finding) {
-        return finding.withTerritory(TerritoryQueries.of(session, finding.partner()).present(finding.goods().productId(), now));
+        return finding.withTerritory(TerritoryQueries.of(session, finding.partner())
+                .present(finding.goods().productId(), now));
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
@@ -168,7 +168,9 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     /** Leaves out the destinations that have an alert of their own. */
     private Optional<Signs> scattered(String party, Sightings all, Function<Sightings, LotSightings> count) {
-        List<String> alerted = standing(party).flatMap(finding -> finding.destination().stream()).toList();
+        List<String> alerted = standing(party)
+                .flatMap(finding -> finding.destination().stream())
+                .toList();
         Sightings rest = alerted.isEmpty() ? all : all.and("NOT (?)", DestinationQueries.in(alerted));
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))

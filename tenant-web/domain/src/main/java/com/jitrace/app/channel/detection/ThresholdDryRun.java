@@ -1,12 +1,9 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.consumer.scananalysis.DestinationShare;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.channel.alert.AlertFinding;
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
 import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.DestinationShare;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.ScoreReplay;
 import com.jitrace.app.consumer.scananalysis.Sightings;
@@ -15,9 +12,12 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /**
@@ -62,7 +62,8 @@ public record ThresholdDryRun(
 
     /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
     private static long divertedLots(Session session, Thresholds thresholds, long today) {
-        Diversions present = new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
+        Diversions present =
+                new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
         Set<Sightings.PartnerLot> lots = new Sightings(session, Sql.of("epoch_day >= ?", today - DAYS))
                 .with(Concern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
@@ -73,12 +74,14 @@ public record ThresholdDryRun(
         routes.removeIf(route -> present.ofRoute(route).isEmpty());
         long period = AlertFinding.PARTNER_PERIOD.toDays();
         for (long last = today; last > today - DAYS; last -= period) {
-            Diversions then = new Diversions(session, thresholds, Duration.ofDays(last).toMillis());
+            Diversions then =
+                    new Diversions(session, thresholds, Duration.ofDays(last).toMillis());
             then.destinations().routes(itemsMin).stream()
                     .filter(route -> then.ofRoute(route).isPresent())
                     .forEach(routes::add);
         }
-        routes.forEach(route -> lots.addAll(year.onRoute(year.ofPartner(route.holder()), route).lots()));
+        routes.forEach(route ->
+                lots.addAll(year.onRoute(year.ofPartner(route.holder()), route).lots()));
         return lots.size();
     }
 

@@ -1,23 +1,23 @@
 package com.jitrace.app.channel.flow;
 
-import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.Areas;
-import java.util.function.UnaryOperator;
-import java.util.function.BinaryOperator;
-import java.time.Duration;
-import java.util.Set;
-import java.util.HashMap;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,7 +60,8 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today) 
                     .byCity(ofFilter())
                     .forEach((city, count) -> checks.put(city, new CheckCounts(count, count, 0)));
         }
-        return sums(ofCities(checks, CheckCounts::plus), ofCities(outside(BY_CITY, Sightings.AREA), OutsideItems::plus));
+        return sums(
+                ofCities(checks, CheckCounts::plus), ofCities(outside(BY_CITY, Sightings.AREA), OutsideItems::plus));
     }
 
     /** Adds counties to their cities, and leaves out the regions that are no city. */
@@ -115,11 +116,16 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today) 
      * within the country put a partner into it only when they have raised an alert.
      */
     public List<PartnerRank> partners() {
-        List<String> accused = Alerts.accusedPartners(AlertKind.DIVERSION, Duration.ofDays(firstDay()).toMillis()).texts(session);
+        List<String> accused = Alerts.accusedPartners(
+                        AlertKind.DIVERSION, Duration.ofDays(firstDay()).toMillis())
+                .texts(session);
         Map<String, Voices> voices = voices(
                 "holder",
                 ofFilter(),
-                Sql.of("NOT " + Sightings.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))", RANKED_FROM_ITEMS_ABROAD, accused));
+                Sql.of(
+                        "NOT " + Sightings.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))",
+                        RANKED_FROM_ITEMS_ABROAD,
+                        accused));
         Map<String, OutsideItems> outside = counted(voices);
         Map<String, Long> placed = Sql.of(
                         "SELECT holder, COUNT(DISTINCT ref, item_index) FROM " + OF_PARTNERS
@@ -150,7 +156,10 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today) 
     /** For each of these partners, its items by the city or region outside its territory. */
     private Map<String, Map<String, OutsideItems>> areasOf(Set<String> partners) {
         Map<String, Map<String, OutsideItems>> areas = new HashMap<>();
-        voices("CONCAT(holder, ' ', " + Sightings.AREA + ")", ofFilter().andIf(true, "holder IN (?)", partners), Sql.of("TRUE"))
+        voices(
+                        "CONCAT(holder, ' ', " + Sightings.AREA + ")",
+                        ofFilter().andIf(true, "holder IN (?)", partners),
+                        Sql.of("TRUE"))
                 .forEach((key, voices) -> {
                     String[] parts = key.split(" ", -1);
                     areas.computeIfAbsent(parts[0], party -> new HashMap<>()).put(parts[1], voices.counted());
@@ -160,7 +169,8 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today) 
 
     private static List<String> top(Map<String, OutsideItems> byArea, UnaryOperator<String> place) {
         return mostFirst(byArea.entrySet().stream()
-                        .collect(Collectors.toMap(sum -> place.apply(sum.getKey()), Map.Entry::getValue, OutsideItems::plus)))
+                        .collect(Collectors.toMap(
+                                sum -> place.apply(sum.getKey()), Map.Entry::getValue, OutsideItems::plus)))
                 .limit(TOP_PLACES_MAX)
                 .map(Map.Entry::getKey)
                 .toList();

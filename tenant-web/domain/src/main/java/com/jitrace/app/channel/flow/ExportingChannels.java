@@ -49,17 +49,20 @@ public class ExportingChannels {
     private Stream<String> lines(ChannelTable table, ChannelFilter filter, Texts texts) {
         return switch (table) {
             case PLACES, CITIES ->
-                (table == ChannelTable.PLACES ? channels.places(filter) : channels.cities(filter)).stream()
-                        .map(sum -> line(List.of(place(sum.place(), texts), sum.place()), sum.checks(), sum.outside()));
+                (table == ChannelTable.PLACES ? channels.places(filter) : channels.cities(filter))
+                        .stream()
+                                .map(sum -> line(
+                                        List.of(place(sum.place(), texts), sum.place()), sum.checks(), sum.outside()));
             case FLOWS, CITY_FLOWS ->
-                (table == ChannelTable.FLOWS ? channels.flows(filter) : channels.cityFlows(filter)).stream()
-                        .map(flow -> line(
-                                place(flow.from(), texts),
-                                flow.from(),
-                                place(flow.to(), texts),
-                                flow.to(),
-                                flow.outside().items(),
-                                flow.outside().guessed()));
+                (table == ChannelTable.FLOWS ? channels.flows(filter) : channels.cityFlows(filter))
+                        .stream()
+                                .map(flow -> line(
+                                        place(flow.from(), texts),
+                                        flow.from(),
+                                        place(flow.to(), texts),
+                                        flow.to(),
+                                        flow.outside().items(),
+                                        flow.outside().guessed()));
             case PARTNERS ->
                 channels.partners(filter).stream()
                         .map(rank -> line(

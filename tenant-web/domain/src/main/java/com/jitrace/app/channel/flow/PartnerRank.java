@@ -11,7 +11,13 @@ import java.util.List;
  * @param topAreas the same with cities, where they are known
  */
 public record PartnerRank(
-        String party, String name, OutsideItems outside, long placedItems, List<String> topPlaces, List<String> topAreas, long openAlerts) {
+        String party,
+        String name,
+        OutsideItems outside,
+        long placedItems,
+        List<String> topPlaces,
+        List<String> topAreas,
+        long openAlerts) {
     /** The share of the items outside among those with a place, rounded. */
     public long percent() {
         return Math.round(100.0 * outside.items() / Math.max(1, placedItems));

@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.inspection;
 
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.channel.inspection;
 
-import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.Texts;

@@ -42,7 +42,7 @@ record StoredQuestions(Session session) {
                                     line.palletNumber(),
                                     line.shipment().at(),
                                     CheckPlace.write(CheckPlace.regions(line.places())),
-CheckPlace.write(line.places())))
+                                    CheckPlace.write(line.places())))
                     .execute(session);
         }
     }

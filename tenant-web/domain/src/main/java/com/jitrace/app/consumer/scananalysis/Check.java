@@ -12,7 +12,12 @@ import java.time.YearMonth;
  * @param location the place in the region of the addition. Only that region is scored, so that two cities of a province make no item look copied.
  */
 public record Check(
-        CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source, CheckLocation location) {
+        CheckedItem item,
+        long epochDay,
+        Addition addition,
+        String guessedRegion,
+        Source source,
+        CheckLocation location) {
 
     /** A check of which no more than the region is known. */
     public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source) {

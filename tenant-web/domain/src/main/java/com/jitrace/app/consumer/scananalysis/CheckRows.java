@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
@@ -173,21 +173,24 @@ final class CheckRows {
         write(
                 itemCities,
                 "item_check_city (ref, item_index, epoch_day, division, place, product_id, checks, located, in_other_month)",
-                more + ", located = located + VALUES(located), in_other_month = in_other_month + VALUES(in_other_month)");
+                more
+                        + ", located = located + VALUES(located), in_other_month = in_other_month + VALUES(in_other_month)");
         write(items, "item_check (ref, item_index, stage, region, checks, first_month)", more);
         write(
                 days,
                 "check_day (epoch_day, product_id, place, checks, guessed)",
                 more + ", guessed = guessed + VALUES(guessed)");
-        // an item has one row for a region, which keeps its first city unless that was only a position next to the territory
+        // an item has one row for a region, which keeps its first city unless that was only a position next to the
+        // territory
         String clearer = "(division = '' OR neighbour > VALUES(neighbour))";
         write(
                 sightings,
                 "item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day, abroad, source_hash,"
- + " division, origin_division, located, neighbour)",
+                        + " division, origin_division, located, neighbour)",
                 "second_source_hash = IF(second_source_hash = 0 AND source_hash <> VALUES(source_hash), VALUES(source_hash), second_source_hash)"
- + ", located = IF(" + clearer + ", VALUES(located), located), division = IF(" + clearer + ", VALUES(division), division)"
- + ", neighbour = LEAST(neighbour, VALUES(neighbour))");
+                        + ", located = IF(" + clearer + ", VALUES(located), located), division = IF(" + clearer
+                        + ", VALUES(division), division)"
+                        + ", neighbour = LEAST(neighbour, VALUES(neighbour))");
     }
 
     private void write(List<List<?>> rows, String into, String ifPresent) {

@@ -42,8 +42,9 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
 
     private List<Route> routes(Sql condition, String furtherGroups, int itemsMin) {
         return Sql.of(
-                        "SELECT DISTINCT holder, " + DESTINATION + " AS destination FROM item_sighting WHERE " + OUTSIDE_AT_HOME
-                                + " AND ? GROUP BY holder, destination" + furtherGroups + " HAVING COUNT(*) >= ?",
+                        "SELECT DISTINCT holder, " + DESTINATION + " AS destination FROM item_sighting WHERE "
+                                + OUTSIDE_AT_HOME + " AND ? GROUP BY holder, destination" + furtherGroups
+                                + " HAVING COUNT(*) >= ?",
                         condition,
                         itemsMin)
                 .list(session, Route.class);
@@ -87,7 +88,8 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
         Sql others = Sql.of("origin = ? AND ? AND holder <> ? AND " + NAMED, region, inPeriod(), route.holder())
                 .andIf(Divisions.known(route.destination()), "origin_division NOT IN ('', ?)", route.destination());
         return Sql.of(
-                        "SELECT COALESCE(SUM(concern = 'OUTSIDE' AND " + DESTINATION + " = ?), 0) AS items, COUNT(*) AS checked"
+                        "SELECT COALESCE(SUM(concern = 'OUTSIDE' AND " + DESTINATION
+                                + " = ?), 0) AS items, COUNT(*) AS checked"
                                 + " FROM item_sighting FORCE INDEX (item_sighting_origin) WHERE ?",
                         route.destination(),
                         others)

@@ -44,7 +44,8 @@ public record DestinationShare(int items, int checked) {
     }
 
     private double asUsual(int assumedItems) {
-        return Math.clamp((double) (items + assumedItems) / (checked + ASSUMED_CHECKED), USUAL_SHARE_MIN, USUAL_SHARE_MAX);
+        return Math.clamp(
+                (double) (items + assumedItems) / (checked + ASSUMED_CHECKED), USUAL_SHARE_MIN, USUAL_SHARE_MAX);
     }
 
     public long percent() {
@@ -62,6 +63,7 @@ public record DestinationShare(int items, int checked) {
 
     /** Whether presents, travellers and wrong positions do not explain so many. */
     public boolean standsOutFrom(double usual) {
-        return items > TIMES_USUAL_MIN * usual * checked && Binomial.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+        return items > TIMES_USUAL_MIN * usual * checked
+                && Binomial.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
     }
 }

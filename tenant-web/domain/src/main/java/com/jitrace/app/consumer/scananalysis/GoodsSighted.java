@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.Objects;
 import com.jitrace.app.organisation.event.DomainEvent;
+import java.util.Objects;
 
 /**
  * An item was checked, and something about it does not fit.

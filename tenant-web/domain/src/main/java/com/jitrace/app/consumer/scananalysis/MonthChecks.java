@@ -35,8 +35,8 @@ public record MonthChecks(String name, long checks, long items) {
         long last = month.atEndOfMonth().toEpochDay();
         Sql checks = Sql.of("IF(epoch_day BETWEEN ? AND ?, checks - in_other_month, in_other_month)", first, last);
         return Sql.of(
-                        "SELECT " + name
-                                + ", SUM(?), COUNT(DISTINCT ref, item_index) FROM " + table + " WHERE epoch_day BETWEEN ? AND ? AND ? > 0 GROUP BY 1",
+                        "SELECT " + name + ", SUM(?), COUNT(DISTINCT ref, item_index) FROM " + table
+                                + " WHERE epoch_day BETWEEN ? AND ? AND ? > 0 GROUP BY 1",
                         checks,
                         first - 1,
                         last + 1,

@@ -81,7 +81,8 @@ public record Sightings(Session session, Sql condition) {
     }
 
     public int items() {
-        return (int) Sql.of("SELECT " + ITEMS + " FROM item_sighting WHERE ?", condition).number(session);
+        return (int) Sql.of("SELECT " + ITEMS + " FROM item_sighting WHERE ?", condition)
+                .number(session);
     }
 
     public int voices() {

@@ -49,7 +49,12 @@ public record PlaceComparison(
     static PlaceComparison of(ItemFacts facts, CheckLocation consumer) {
         ItemWay way = facts.way();
         boolean shipped = way.withPartner() && facts.sale().isEmpty();
-        return new PlaceComparison(consumer, facts.lastPlace(), shipped, shipped && !way.territoryHidden() ? way.territory() : Set.of(), way.territoryHidden());
+        return new PlaceComparison(
+                consumer,
+                facts.lastPlace(),
+                shipped,
+                shipped && !way.territoryHidden() ? way.territory() : Set.of(),
+                way.territoryHidden());
     }
 
     /** The areas for which the item was shipped, the nearest to the consumer first. A county could give its dealer away, so its prefecture stands for it. */

@@ -21,11 +21,14 @@ import org.hibernate.Session;
 record MonthChannelQueries(Session session, YearMonth month) {
 
     /** By the code of the place, and by party. */
-    record ChannelSums(Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
+    record ChannelSums(
+            Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
     ChannelSums sums(Language language) {
         ChannelQueries channels = new ChannelQueries(
-                session, new ChannelFilter(month.lengthOfMonth(), "", "", ""), month.atEndOfMonth().toEpochDay());
+                session,
+                new ChannelFilter(month.lengthOfMonth(), "", "", ""),
+                month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(MonthChecks.byRegion(session, month), channels.places());
         regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(MonthChecks.byCity(session, month), channels.cities());
@@ -33,13 +36,15 @@ record MonthChannelQueries(Session session, YearMonth month) {
         return new ChannelSums(
                 regions,
                 cities,
-                channels.partners().stream().collect(Collectors.toMap(PartnerRank::party, rank -> diversion(rank, language))));
+                channels.partners().stream()
+                        .collect(Collectors.toMap(PartnerRank::party, rank -> diversion(rank, language))));
     }
 
     private static Map<String, PlaceScans> sums(List<MonthChecks> checks, List<PlaceSum> outside) {
         Map<String, PlaceScans> sums = new HashMap<>();
         checks.forEach(one -> sums.put(one.name(), new PlaceScans(one.checks(), one.items(), 0)));
-        outside.forEach(one -> sums.merge(one.place(), new PlaceScans(0, 0, one.outside().items()), PlaceScans::plus));
+        outside.forEach(one ->
+                sums.merge(one.place(), new PlaceScans(0, 0, one.outside().items()), PlaceScans::plus));
         return sums;
     }
 
@@ -47,6 +52,8 @@ record MonthChannelQueries(Session session, YearMonth month) {
         return new Diversion(
                 rank.outside().items(),
                 rank.percent(),
-                rank.topAreas().stream().map(area -> Regions.name(area, language)).toList());
+                rank.topAreas().stream()
+                        .map(area -> Regions.name(area, language))
+                        .toList());
     }
 }

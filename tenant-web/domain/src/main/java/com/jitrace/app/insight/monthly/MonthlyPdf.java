@@ -1,9 +1,9 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
+import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.pdf.About;
 import com.jitrace.app.pdf.Paper;
@@ -54,10 +54,18 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             paper.tableOfLines(
                     DIVERSION_COLUMN_SHARES,
                     header(List.of("partner", "outside", "destination")),
-                    channels.diversions().stream().limit(LINES_MAX).map(this::diversion).toList());
+                    channels.diversions().stream()
+                            .limit(LINES_MAX)
+                            .map(this::diversion)
+                            .toList());
         }
         if (!channels.regions().isEmpty()) {
-            table(paper, "regions", List.of("region", "checks", "items", "from-outside"), channels.regions(), this::place);
+            table(
+                    paper,
+                    "regions",
+                    List.of("region", "checks", "items", "from-outside"),
+                    channels.regions(),
+                    this::place);
         }
         if (!channels.cities().isEmpty()) {
             table(paper, "cities", List.of("city", "checks", "items", "from-outside"), channels.cities(), this::place);
@@ -66,11 +74,17 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
 
     private List<String> diversion(Line<Diversion> line) {
         return List.of(
-                line.name(), both(line, Diversion::outside), line.now().destinations().stream().findFirst().orElse("–"));
+                line.name(),
+                both(line, Diversion::outside),
+                line.now().destinations().stream().findFirst().orElse("–"));
     }
 
     private List<String> place(Line<PlaceScans> line) {
-        return List.of(line.name(), both(line, PlaceScans::checks), both(line, PlaceScans::items), both(line, PlaceScans::outside));
+        return List.of(
+                line.name(),
+                both(line, PlaceScans::checks),
+                both(line, PlaceScans::items),
+                both(line, PlaceScans::outside));
     }
 
     private void heading(Paper paper, String title, int lines) {

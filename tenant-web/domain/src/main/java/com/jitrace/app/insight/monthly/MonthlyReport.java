@@ -68,7 +68,8 @@ public record MonthlyReport(
      *
      * @param diversions by partner, for those in the ranking of the page Channels
      */
-    public record Channels(List<Line<PlaceScans>> regions, List<Line<PlaceScans>> cities, List<Line<Diversion>> diversions) {
+    public record Channels(
+            List<Line<PlaceScans>> regions, List<Line<PlaceScans>> cities, List<Line<Diversion>> diversions) {
 
         int lines() {
             return regions.size() + cities.size() + diversions.size();
@@ -126,7 +127,8 @@ public record MonthlyReport(
     /** The suspected partners in a sentence or two, with the largest of them. */
     public String diversionSummary(Texts text) {
         List<Line<Diversion>> all = channels.diversions();
-        List<Line<Diversion>> present = all.stream().filter(line -> line.now().outside() > 0).toList();
+        List<Line<Diversion>> present =
+                all.stream().filter(line -> line.now().outside() > 0).toList();
         long before = all.stream().mapToLong(line -> line.before().outside()).sum();
         if (present.isEmpty()) {
             return text.say("monthly.no-diversion", before);

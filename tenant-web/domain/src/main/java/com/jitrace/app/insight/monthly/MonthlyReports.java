@@ -1,14 +1,14 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
-import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
+import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.partner.Partner;
 import com.jitrace.app.organisation.partner.Partners;
@@ -115,14 +115,23 @@ class MonthlyReports {
     }
 
     private static MonthlyReport.Channels channels(
-            MonthChannelQueries.ChannelSums now, MonthChannelQueries.ChannelSums before, Map<String, String> partnerNames, Texts text) {
+            MonthChannelQueries.ChannelSums now,
+            MonthChannelQueries.ChannelSums before,
+            Map<String, String> partnerNames,
+            Texts text) {
         return new MonthlyReport.Channels(
                 places(now.regions(), before.regions(), text),
                 places(now.cities(), before.cities(), text),
-                lines(partnerNames, now.diversions(), before.diversions(), Diversion.NONE, Comparator.comparingLong(Diversion::outside)));
+                lines(
+                        partnerNames,
+                        now.diversions(),
+                        before.diversions(),
+                        Diversion.NONE,
+                        Comparator.comparingLong(Diversion::outside)));
     }
 
-    private static List<Line<PlaceScans>> places(Map<String, PlaceScans> now, Map<String, PlaceScans> before, Texts text) {
+    private static List<Line<PlaceScans>> places(
+            Map<String, PlaceScans> now, Map<String, PlaceScans> before, Texts text) {
         Map<String, String> names = Stream.concat(now.keySet().stream(), before.keySet().stream())
                 .distinct()
                 .collect(Collectors.toMap(code -> code, code -> Regions.name(code, text.language())));

@@ -90,6 +90,7 @@ public class ReadingMonthlyReports {
     private static int lines(MonthlyReport report) {
         return report.markets().size()
                 + report.products().size()
-                + report.partners().size() + report.channels().lines();
+                + report.partners().size()
+                + report.channels().lines();
     }
 }

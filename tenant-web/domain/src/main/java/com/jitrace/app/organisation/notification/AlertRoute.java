@@ -17,10 +17,12 @@ public record AlertRoute(List<String> territory, String destination) {
 
     /** Shortens the text so that both fit into a notification. */
     public String appendTo(String text) {
-        String route = territory.stream().limit(AREAS_MAX).map(area -> area + " ").collect(Collectors.joining("", " · ", ""))
-                + (territory.size() > AREAS_MAX ? "… → " : "→ ")
-                + destination;
-        return text.substring(0, Math.clamp(NewNotification.ARGUMENT_CHARACTERS_MAX - route.length(), 0, text.length())) + route;
+        String route =
+                territory.stream().limit(AREAS_MAX).map(area -> area + " ").collect(Collectors.joining("", " · ", ""))
+                        + (territory.size() > AREAS_MAX ? "… → " : "→ ")
+                        + destination;
+        return text.substring(0, Math.clamp(NewNotification.ARGUMENT_CHARACTERS_MAX - route.length(), 0, text.length()))
+                + route;
     }
 
     /** Replaces the codes of a route at the end of the text by names. */

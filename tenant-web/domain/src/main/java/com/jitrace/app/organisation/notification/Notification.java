@@ -116,7 +116,10 @@ public class Notification {
     public String sentence(Texts texts) {
         String[] words = argument.split(" ", 2);
         if (kind.equals("alert.raised") || kind.equals(DAILY_ALERT)) {
-            return texts.say("notice.alert.raised", texts.say("alert." + words[0] + ".title"), AlertRoute.inWords(words[words.length - 1], texts));
+            return texts.say(
+                    "notice.alert.raised",
+                    texts.say("alert." + words[0] + ".title"),
+                    AlertRoute.inWords(words[words.length - 1], texts));
         }
         if (kind.equals("dispute-opened")) {
             return texts.say("notice.dispute-opened", ItemNumbers.forPeople(argument, texts));

@@ -54,7 +54,8 @@ record YearOfChecks(Session session, int checks, long today) {
                 INSERT INTO item_sighting (ref, item_index, holder, place, guessed, concern, product_id, lot, origin, epoch_day)
                 SELECT '7F3KQ', item, ?, place, guessed, IF(place = MIN(origin), 'NONE', 'OUTSIDE'), ?, CONCAT('L', MIN(lot)), MIN(origin), MIN(epoch_day)
                 FROM ? WHERE stage = 'released' AND place <> '' GROUP BY item, place, guessed""", idOf("MIN(holder)"), idOf("MIN(product)"), made).execute(session);
-        Sql.of("UPDATE item_sighting SET division = CONCAT(place, '.', item_index % 12), origin_division = CONCAT(origin, '.1') WHERE NOT guessed")
+        Sql.of(
+                        "UPDATE item_sighting SET division = CONCAT(place, '.', item_index % 12), origin_division = CONCAT(origin, '.1') WHERE NOT guessed")
                 .execute(session);
         Sql.of("""
                 INSERT INTO item_check_city (ref, item_index, epoch_day, division, place, product_id, checks, located, in_other_month)

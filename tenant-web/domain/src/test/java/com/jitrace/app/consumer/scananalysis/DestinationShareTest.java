@@ -19,12 +19,15 @@ class DestinationShareTest {
         DestinationShare sixOfTwenty = new DestinationShare(6, 20);
 
         assertThat(sixOfTwenty.standsOutFrom(DestinationShare.NONE.asUsual())).isTrue();
-        assertThat(sixOfTwenty.standsOutFrom(DestinationShare.NONE.asUsualInCapital())).isFalse();
+        assertThat(sixOfTwenty.standsOutFrom(DestinationShare.NONE.asUsualInCapital()))
+                .isFalse();
     }
 
     @Test
     void whatOthersDoExcusesAShareButNotADiversionByAll() {
-        assertThat(new DestinationShare(25, 100).standsOutFrom(new DestinationShare(200, 1_000).asUsual())).isFalse();
-        assertThat(new DestinationShare(50, 100).standsOutFrom(new DestinationShare(500, 1_000).asUsual())).isTrue();
+        assertThat(new DestinationShare(25, 100).standsOutFrom(new DestinationShare(200, 1_000).asUsual()))
+                .isFalse();
+        assertThat(new DestinationShare(50, 100).standsOutFrom(new DestinationShare(500, 1_000).asUsual()))
+                .isTrue();
     }
 }

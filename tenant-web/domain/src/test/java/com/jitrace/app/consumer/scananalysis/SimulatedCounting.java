@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.CheckLocation;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.Clock;
 import java.util.SplittableRandom;
 
 /** The product's counting on a day of the past, without moving the clock that other tests share. */

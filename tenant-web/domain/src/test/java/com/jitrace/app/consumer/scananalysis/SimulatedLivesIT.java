@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -9,6 +8,7 @@ import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -132,8 +132,12 @@ class SimulatedLivesIT {
             SimulatedItem item = halfDiverted && index % 2 == 0 ? life.diverted(wholeCountry) : life.honest();
             for (SimulatedItem.PageView check : item.placedBeforeSale().toList()) {
                 boolean abroad = SimulatedItem.country(check.region()) != SimulatedItem.country(item.shop);
-                sightings.add(
-                        new Sighting(check.day(), index, check.region(), wholeCountry ? abroad : check.region() != item.shop, abroad));
+                sightings.add(new Sighting(
+                        check.day(),
+                        index,
+                        check.region(),
+                        wholeCountry ? abroad : check.region() != item.shop,
+                        abroad));
             }
         }
         sightings.sort(Comparator.comparingDouble(Sighting::day));
@@ -161,7 +165,8 @@ class SimulatedLivesIT {
                 DestinationShare share = new DestinationShare(there.size(), placed.size());
                 if (lot.isDiverted(Thresholds.DEFAULT)
                         || lot.isScattered(Thresholds.DEFAULT)
-                        || (share.isNoticeable(Thresholds.DEFAULT) && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
+                        || (share.isNoticeable(Thresholds.DEFAULT)
+                                && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
                     return true;
                 }
             }

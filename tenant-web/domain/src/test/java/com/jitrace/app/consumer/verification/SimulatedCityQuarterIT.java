@@ -1,27 +1,20 @@
 package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
-import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRaised;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.alert.ListingAlerts;
-import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.mark.GoodsMarked;
-import com.jitrace.app.goods.mark.GoodsMarks;
-import com.jitrace.app.goods.mark.MarkedGoods;
-import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -32,6 +25,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.rules.TestSeed;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +37,6 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.channel.alert.AlertRaised;
-import java.util.ArrayList;
 
 /**
  * Sends the scans of {@link SimulatedDealers} through the verdict's rules, the counting and the detectors, on the real database. Only the records
@@ -64,7 +54,8 @@ class SimulatedCityQuarterIT {
     private final SimulatedDealers market = new SimulatedDealers(seed);
     private final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Distillery");
     private final Databases databases = APPLICATION.the(Databases.class);
-    private final long firstDay = Duration.ofMillis(APPLICATION.clock().millis()).toDays() - SimulatedDealers.DAYS + 1;
+    private final long firstDay =
+            Duration.ofMillis(APPLICATION.clock().millis()).toDays() - SimulatedDealers.DAYS + 1;
     private final Set<SimulatedDealers.Bottle> checked = new HashSet<>();
     private final Set<Long> pressing = new HashSet<>();
     private int honestWarnings;
@@ -86,13 +77,21 @@ class SimulatedCityQuarterIT {
         ListingAlerts listing = APPLICATION.the(ListingAlerts.class);
         List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> listing.list(AlertFilter.OPEN, 0, FIRST_ALERTS));
         List<SimulatedDealers.Diversion> missed = market.diversions.stream()
-                .filter(diversion -> first.stream().noneMatch(alert -> shows(alert, diversion) && !alert.withholdsPartner()))
+                .filter(diversion ->
+                        first.stream().noneMatch(alert -> shows(alert, diversion) && !alert.withholdsPartner()))
                 .toList();
-        long honest = market.scans.stream().filter(scan -> !scan.bottle().diverted()).count();
+        long honest =
+                market.scans.stream().filter(scan -> !scan.bottle().diverted()).count();
         System.out.printf(
                 "city quarter, seed %d: %d of %d honest checks warned; medium or strong alerts without cause by month: %s;"
                         + " %d of 20 diverters among the first 30 alerts; %s; missed: %s%n",
-                seed, honestWarnings, honest, causelessByMonth, 20 - missed.size(), brand.as(Role.BRAND_ADMIN, listing::read), missed);
+                seed,
+                honestWarnings,
+                honest,
+                causelessByMonth,
+                20 - missed.size(),
+                brand.as(Role.BRAND_ADMIN, listing::read),
+                missed);
 
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
         assertThat(causelessByMonth).allMatch(alerts -> alerts <= 5);
@@ -118,9 +117,20 @@ class SimulatedCityQuarterIT {
 
     private void answer(ItemFacts facts, SimulatedDealers.Scan scan, SimulatedCounting counting) {
         SimulatedDealers.Bottle bottle = scan.bottle();
-        honestWarnings += !bottle.diverted() && Set.of("amber", "red").contains(SimulatedVerdicts.colour(facts, scan.location())) ? 1 : 0;
+        honestWarnings +=
+                !bottle.diverted() && Set.of("amber", "red").contains(SimulatedVerdicts.colour(facts, scan.location()))
+                        ? 1
+                        : 0;
         counting.count(
-                new CheckedItem(brand.id(), bottle.ref(), bottle.index(), "baijiu", bottle.ref(), facts.status(), 0, facts.way()),
+                new CheckedItem(
+                        brand.id(),
+                        bottle.ref(),
+                        bottle.index(),
+                        "baijiu",
+                        bottle.ref(),
+                        facts.status(),
+                        0,
+                        facts.way()),
                 new Visit(scan.address(), "Mozilla/5.0 (phone)", true),
                 scan.location());
     }
@@ -131,7 +141,8 @@ class SimulatedCityQuarterIT {
         String dealer = bottle.dealer().party();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
         long shipped = now - Duration.ofDays(14).toMillis();
-        ItemState state = ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(new ItemState.Custody("brand", dealer, ""));
+        ItemState state =
+                ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(new ItemState.Custody("brand", dealer, ""));
         List<Verdict.Step> journey = List.of(new Verdict.Step(
                 new ItemEvent(new ItemEvent.Id(1, 0), bottle.ref(), 0, 0, "ship", "brand", dealer)
                         .at(new ItemEvent.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
@@ -139,7 +150,14 @@ class SimulatedCityQuarterIT {
                 true,
                 LocalDate.EPOCH));
         CertifiedAuthorisation authorisation = new CertifiedAuthorisation(
-                "", "brand", dealer, List.of("sell"), List.of("*"), List.of(bottle.dealer().city()), 0, Long.MAX_VALUE);
+                "",
+                "brand",
+                dealer,
+                List.of("sell"),
+                List.of("*"),
+                List.of(bottle.dealer().city()),
+                0,
+                Long.MAX_VALUE);
         Territories territories = new Territories("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
         return new ItemFacts(
                 state,

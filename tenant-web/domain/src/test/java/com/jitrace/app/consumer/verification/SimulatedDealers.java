@@ -5,8 +5,8 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Towns;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,7 +62,8 @@ final class SimulatedDealers {
     final List<Scan> scans = new ArrayList<>();
 
     private final SplittableRandom random;
-    private final Map<String, List<Towns.Town>> towns = Towns.of("CN").stream().collect(Collectors.groupingBy(Towns.Town::city));
+    private final Map<String, List<Towns.Town>> towns =
+            Towns.of("CN").stream().collect(Collectors.groupingBy(Towns.Town::city));
     private final List<String> cities = Divisions.citiesIn("CN").stream()
             .filter(city -> towns.containsKey(city) && !Set.of("CN-HK", "CN-MO").contains(city))
             .toList();
@@ -92,10 +93,13 @@ final class SimulatedDealers {
 
     /** Their sizes are log-normal: half have under 470 bottles, and one in a hundred over 4,700. */
     private List<Dealer> dealers() {
-        double[] sizes = IntStream.range(0, DEALERS).mapToDouble(i -> Math.exp(random.nextGaussian())).toArray();
+        double[] sizes = IntStream.range(0, DEALERS)
+                .mapToDouble(i -> Math.exp(random.nextGaussian()))
+                .toArray();
         double all = Arrays.stream(sizes).sum();
         return IntStream.range(0, DEALERS)
-                .mapToObj(i -> new Dealer(String.format(Locale.ROOT, "%032d", i), pick(cities), (int) Math.round(BOTTLES * sizes[i] / all)))
+                .mapToObj(i -> new Dealer(String.format(Locale.ROOT, "%032d", i), pick(cities), (int)
+                        Math.round(BOTTLES * sizes[i] / all)))
                 .toList();
     }
 
@@ -104,7 +108,8 @@ final class SimulatedDealers {
             case NEXT_CITY -> neighboursOf(home);
             case CAPITAL -> List.of(capitalOf(home));
             case CITY_OF_PROVINCE -> provinceOf(home);
-            case OTHER_PROVINCE -> cities.stream().filter(city -> !provinceOf(home).contains(city)).toList();
+            case OTHER_PROVINCE ->
+                cities.stream().filter(city -> !provinceOf(home).contains(city)).toList();
         };
         return possible.stream().filter(city -> !city.equals(home)).toList();
     }
@@ -118,7 +123,8 @@ final class SimulatedDealers {
             }
             if (chance(0.03)) {
                 boolean diverted = !target.isEmpty() && number < DIVERTED_BOTTLES;
-                Bottle bottle = new Bottle(dealer, String.format(Locale.ROOT, "7F%03d", lot), scannedOfLot[lot]++, diverted);
+                Bottle bottle =
+                        new Bottle(dealer, String.format(Locale.ROOT, "7F%03d", lot), scannedOfLot[lot]++, diverted);
                 String bought = diverted ? target : dealer.city();
                 drink(bottle, chance(0.25) ? asGift(bought) : bought);
             }
@@ -183,7 +189,9 @@ final class SimulatedDealers {
     /** For a city without neighbours, those of its province. */
     private List<String> neighboursOf(String city) {
         return neighbours.computeIfAbsent(city, unknown -> {
-            List<String> next = cities.stream().filter(other -> Divisions.areNeighbours(city, other)).toList();
+            List<String> next = cities.stream()
+                    .filter(other -> Divisions.areNeighbours(city, other))
+                    .toList();
             return next.isEmpty() ? provinceOf(city) : next;
         });
     }

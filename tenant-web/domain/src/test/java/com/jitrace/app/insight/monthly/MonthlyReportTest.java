@@ -218,7 +218,8 @@ class MonthlyReportTest {
                     lines,
                     Collections.nCopies(50, new Line<>(name, trade, trade)),
                     read(Role.BRAND_USER, text).cases(),
-                    new MonthlyReport.Channels(places, places, Collections.nCopies(50, new Line<>(name, diversion, diversion))));
+                    new MonthlyReport.Channels(
+                            places, places, Collections.nCopies(50, new Line<>(name, diversion, diversion))));
             byte[] file = new MonthlyPdf(report, text).draw(APPLICATION.clock());
             Files.write(Path.of("target", "monthly-" + text.language().tag() + ".pdf"), file);
             try (PDDocument pdf = Loader.loadPDF(file)) {

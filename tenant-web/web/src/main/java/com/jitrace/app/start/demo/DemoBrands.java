@@ -2,6 +2,7 @@ package com.jitrace.app.start.demo;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+
 /** Makes the demo's further brands. New ones come last, so that the entries of the demo's file keep their order. */
 @ApplicationScoped
 class DemoBrands {

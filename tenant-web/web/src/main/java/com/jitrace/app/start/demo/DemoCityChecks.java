@@ -1,19 +1,20 @@
 package com.jitrace.app.start.demo;
 
-import java.util.List;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.time.Clock;
-import jakarta.inject.Inject;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.Addition;
+import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.Source;
+import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
 /** Three weeks of consumers' checks of the demo's baijiu: in each dealer's own city, diverted bottles in Shenzhen, and a few gifts. */
 @ApplicationScoped
 class DemoCityChecks {

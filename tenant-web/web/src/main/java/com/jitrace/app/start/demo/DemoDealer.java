@@ -1,6 +1,7 @@
 package com.jitrace.app.start.demo;
 
 import java.util.List;
+
 /**
  * A city dealer of the demo's distillery.
  *

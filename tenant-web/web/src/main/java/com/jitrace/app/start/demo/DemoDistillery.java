@@ -1,11 +1,12 @@
 package com.jitrace.app.start.demo;
 
-import java.util.Set;
-import java.util.List;
-import jakarta.inject.Inject;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+
 /** A Chinese brand whose dealers have cities as territories and never sign in. The Shantou dealer's bottles turn up in Shenzhen. */
 @ApplicationScoped
 class DemoDistillery {

@@ -1,16 +1,17 @@
 package com.jitrace.app.start.demo;
 
+import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.ReleaseGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import java.util.Optional;
-import jakarta.inject.Inject;
 import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.goods.code.OrderingCodes;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
 /** Bottles the demo's baijiu and delivers it to the dealers, for the signed-in administrator. */
 @ApplicationScoped
 class DemoDistilleryGoods {
@@ -39,7 +40,8 @@ class DemoDistilleryGoods {
     /** Returns the batch. */
     String supplyDealers(Organisation brand, DemoJourney.ChainWait done) {
         sites.chooseZone("Asia/Shanghai");
-        String product = makers.product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done).id();
+        String product = makers.product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
+                .id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
         String ref = DemoJourney.order(ordering, brand.id(), product, bottles, done);
         DemoJourney.move(

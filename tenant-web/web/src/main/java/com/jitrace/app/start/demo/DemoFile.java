@@ -133,7 +133,7 @@ final class DemoFile {
                 .add("items", json(items))
                 .add("parts", jsonParts)
                 .add("packs", jsonPacks)
-.add("cities", json(cities))
+                .add("cities", json(cities))
                 .build()
                 .toString();
         Path draft = file.resolveSibling(file.getFileName() + ".new");

@@ -49,15 +49,7 @@ class DemoMakers {
     Product product(Organisation brand, int number, String name, String description, DemoJourney.ChainWait done) {
         String gtin = Gtin.withCheck("0" + brand.prefixes() + "0000" + number).value();
         ProductForm form = new ProductForm(
-                gtin,
-                name,
-                description,
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of());
+                gtin, name, description, Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
         if (describing.take(form) instanceof DescribingProducts.Described described && described.outboxId() > 0) {
             done.untilFinal(brand.id(), described.outboxId());
         }

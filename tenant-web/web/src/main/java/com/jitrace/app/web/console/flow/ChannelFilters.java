@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.geo.Areas;
 import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.web.console.insight.FilterOption;
 import com.jitrace.app.web.console.layout.Here;
@@ -48,10 +48,13 @@ public class ChannelFilters {
     /** The countries with checks, the regions with checks of the only or the chosen country, and the place in the address. */
     public List<FilterOption> places() {
         String chosen = here.text("place");
-        List<String> countries = choices().places().stream().map(Areas::country).distinct().toList();
+        List<String> countries =
+                choices().places().stream().map(Areas::country).distinct().toList();
         Stream<String> regions = choices().places().stream()
                 .filter(place -> countries.size() == 1 || Areas.country(place).equals(Areas.country(chosen)));
-        return Stream.concat(Stream.concat(countries.stream(), regions), Stream.of(chosen).filter(place -> !place.isEmpty()))
+        return Stream.concat(
+                        Stream.concat(countries.stream(), regions),
+                        Stream.of(chosen).filter(place -> !place.isEmpty()))
                 .distinct()
                 .map(code ->
                         new FilterOption(code, Regions.name(code, shell.text().language())))

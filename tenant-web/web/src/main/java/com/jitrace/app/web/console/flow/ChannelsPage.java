@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.DaySum;
@@ -9,6 +8,7 @@ import com.jitrace.app.channel.flow.OutsideItems;
 import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Here;
@@ -145,7 +145,9 @@ public class ChannelsPage {
             return shell.say("flows.no-place");
         }
         Language language = shell.text().language();
-        return sums().oneCountry() && !Divisions.known(code) ? Regions.shortName(code, language) : Regions.name(code, language);
+        return sums().oneCountry() && !Divisions.known(code)
+                ? Regions.shortName(code, language)
+                : Regions.name(code, language);
     }
 
     public String places(List<String> codes) {

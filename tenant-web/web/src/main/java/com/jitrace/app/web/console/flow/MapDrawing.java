@@ -89,7 +89,9 @@ final class MapDrawing {
                 .filter(part -> part.kind() == Outline.Kind.AT_SEA)
                 .map(Outline::path)
                 .collect(Collectors.joining());
-        boolean inset = view.countries().getFirst().equals("CN") && view.box().bottom() < SOUTH_CHINA_SEA.bottom() && view.box().width() > INSET_FROM_WIDTH_UNITS;
+        boolean inset = view.countries().getFirst().equals("CN")
+                && view.box().bottom() < SOUTH_CHINA_SEA.bottom()
+                && view.box().width() > INSET_FROM_WIDTH_UNITS;
         return new ChannelMap(
                 MapView.viewBox(view.box()),
                 Outlines.world().stream().filter(view::shows).map(Outline::path).toList(),

@@ -81,7 +81,7 @@ public record AlertAnswer(
                 finding.extent().items(),
                 finding.extent().times(),
                 finding.extent().regions(),
-finding.extent().divisions(),
+                finding.extent().divisions(),
                 alert.openedAt(),
                 alert.changedAt(),
                 alert.assignee(),

@@ -49,7 +49,10 @@ public record CaseItemRange(
                 line.shipment().sender(),
                 line.holder(),
                 regions(line, false),
-                line.places().stream().map(CheckPlace::division).filter(code -> !code.isEmpty()).toList(),
+                line.places().stream()
+                        .map(CheckPlace::division)
+                        .filter(code -> !code.isEmpty())
+                        .toList(),
                 regions(line, true),
                 Optional.of(line.shipment().order()).filter(number -> !number.isEmpty()),
                 Optional.of(line.shipment().despatch()).filter(number -> !number.isEmpty()));

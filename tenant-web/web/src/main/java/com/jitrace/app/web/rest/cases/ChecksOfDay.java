@@ -7,7 +7,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record ChecksOfDay(
         @Schema(description = "Like 2026-11-25, in UTC") String day,
         @Schema(description = "ISO 3166-2, or empty") String region,
-        @Schema(description = "The city in it, like CN-4403, or empty") String division,
+
+        @Schema(description = "The city in it, like CN-4403, or empty")
+        String division,
 
         @Schema(description = "Whether the region is guessed from the network address")
         boolean guessed,
@@ -15,6 +17,10 @@ public record ChecksOfDay(
         int checks) {
     static ChecksOfDay of(DayChecks day) {
         return new ChecksOfDay(
-                day.day().toString(), day.place().region(), day.place().division(), day.place().guessed(), day.checks());
+                day.day().toString(),
+                day.place().region(),
+                day.place().division(),
+                day.place().guessed(),
+                day.checks());
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ReadingChannels;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
 import jakarta.enterprise.context.RequestScoped;
@@ -80,22 +80,33 @@ public class ChannelsResource {
 
     public record ChannelCityRow(
             @Schema(description = "ISO 3166-2") String place,
-            @Schema(description = "The city, like CN-4403; empty if the region is itself a city, like CN-BJ") String division,
-            @Schema(description = "In the language of the request") String name,
+
+            @Schema(description = "The city, like CN-4403; empty if the region is itself a city, like CN-BJ")
+            String division,
+
+            @Schema(description = "In the language of the request")
+            String name,
+
             @Schema(description = CHECKS) long checks,
             @Schema(description = OUTSIDE) long outside) {}
 
     public record ChannelCityFlowRow(
             @Schema(description = FROM) String from,
-            @Schema(description = "The city in that region, or empty") String fromDivision,
-            @Schema(description = "The region where they were checked") String to,
-            @Schema(description = "The city or county in that region, or empty") String toDivision,
+
+            @Schema(description = "The city in that region, or empty")
+            String fromDivision,
+
+            @Schema(description = "The region where they were checked")
+            String to,
+
+            @Schema(description = "The city or county in that region, or empty")
+            String toDivision,
+
             @Schema(description = OUTSIDE) long outside,
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
 
     public record ChannelFlowRow(
-            @Schema(description = FROM)
-            String from,
+            @Schema(description = FROM) String from,
 
             @Schema(description = "The region where they were checked")
             String to,
@@ -204,7 +215,7 @@ public class ChannelsResource {
                         rank.outside().guessed(),
                         rank.placedItems(),
                         rank.topPlaces(),
-rank.topAreas(),
+                        rank.topAreas(),
                         rank.openAlerts()))
                 .toList();
     }

@@ -73,7 +73,9 @@ public class VisitsResource {
     public ShelfAnswer lookUp(ShelfScan scan, @BeanParam AnswerLanguage language) {
         Texts text = Texts.in(language.chosen());
         ShelfItem item = inspecting.lookUp(
-                scan.code(), scan.where().map(PlaceInput::region).orElse(""), scan.where().map(PlaceInput::city).orElse(""));
+                scan.code(),
+                scan.where().map(PlaceInput::region).orElse(""),
+                scan.where().map(PlaceInput::city).orElse(""));
         return new ShelfAnswer(
                 item.sign().name(),
                 item.isSuspect(),

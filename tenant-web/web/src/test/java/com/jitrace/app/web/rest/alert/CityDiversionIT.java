@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.organisation.notification.Notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
@@ -13,6 +12,7 @@ import com.jitrace.app.insight.monthly.MonthlyPdf;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -70,9 +70,14 @@ class CityDiversionIT {
         assertThat(fields(BRAND.user.list(path + "/items"), "places", "divisions"))
                 .hasSize(4)
                 .containsOnly("[CN-GD] [CN-4403]");
-        assertThat(BRAND.organisation.as(Role.BRAND_USER, () -> APPLICATION.the(Notifications.class).unseenBefore(Long.MAX_VALUE)))
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_USER,
+                        () -> APPLICATION.the(Notifications.class).unseenBefore(Long.MAX_VALUE)))
                 .anyMatch(notice -> notice.sentence(CHINESE).endsWith(" · 广东省汕头市 → 广东省深圳市）"));
-        assertThat(text(BRAND.user.get(path + "/evidence?lang=zh-CN").expect(200).bytes()))
+        assertThat(text(BRAND.user
+                        .get(path + "/evidence?lang=zh-CN")
+                        .expect(200)
+                        .bytes()))
                 .contains("广东省汕头市", "广东省深圳市");
 
         assertThat(fields(channels("cities"), "division", "checks", "outside"))
@@ -85,12 +90,16 @@ class CityDiversionIT {
         assertThat(csv(ChannelTable.CITY_FLOWS)).contains("广东省汕头市,CN-4405,广东省深圳市,CN-4403,40,0");
 
         MonthlyReport report = BRAND.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(ReadingMonthlyReports.class).read("", CHINESE));
+                Role.BRAND_USER,
+                () -> APPLICATION.the(ReadingMonthlyReports.class).read("", CHINESE));
         assertThat(report.channels().cities())
-                .anyMatch(line -> line.name().equals("广东省深圳市") && line.now().equals(new MonthlyReport.PlaceScans(40, 40, 40)));
-        assertThat(report.channels().regions()).anyMatch(line -> line.name().equals("广东省") && line.now().outside() >= 40);
+                .anyMatch(line ->
+                        line.name().equals("广东省深圳市") && line.now().equals(new MonthlyReport.PlaceScans(40, 40, 40)));
+        assertThat(report.channels().regions())
+                .anyMatch(line -> line.name().equals("广东省") && line.now().outside() >= 40);
         assertThat(report.diversionSummary(CHINESE)).contains(dealer.organisation.name(), "广东省深圳市");
-        assertThat(text(new MonthlyPdf(report, CHINESE).draw(APPLICATION.clock()))).contains("各城市", "广东省深圳市 40 (0)");
+        assertThat(text(new MonthlyPdf(report, CHINESE).draw(APPLICATION.clock())))
+                .contains("各城市", "广东省深圳市 40 (0)");
     }
 
     @Test
@@ -132,7 +141,8 @@ class CityDiversionIT {
     void aPositionNearTheBorderOfTheTerritoryFits() {
         authorise("CN-SC", YIBIN);
         Batch bottles = shipped(10);
-        IntStream.range(0, 10).forEach(item -> check(bottles, item, CheckLocation.located(List.of(LUZHOU, YIBIN)), network()));
+        IntStream.range(0, 10)
+                .forEach(item -> check(bottles, item, CheckLocation.located(List.of(LUZHOU, YIBIN)), network()));
 
         assertThat(alerts()).isEmpty();
     }
@@ -172,7 +182,9 @@ class CityDiversionIT {
         assertThat(only().getString("kind")).isEqualTo("DIVERSION");
 
         BRAND.user
-                .post("goods-marks", Body.of("mark", "STOLEN").and("by", "BATCH").and("goods", List.of(bottles.ref())))
+                .post(
+                        "goods-marks",
+                        Body.of("mark", "STOLEN").and("by", "BATCH").and("goods", List.of(bottles.ref())))
                 .expect(200);
         assertThat(only().getString("kind")).isEqualTo("LOST_GOODS_CHECKED");
     }
@@ -193,17 +205,25 @@ class CityDiversionIT {
         Batch bottles = shipped(1);
         Body scan = Body.of("code", bottles.code(0)).and("region", "CN-GD");
         assertThat(Stream.of("汕头市", "潮州市", "深圳市")
-                        .map(city -> BRAND.user.post("visits/scans", scan.and("city", city)).expect(200).object().getString("sign")))
+                        .map(city -> BRAND.user
+                                .post("visits/scans", scan.and("city", city))
+                                .expect(200)
+                                .object()
+                                .getString("sign")))
                 .containsExactly("FITS", "OUTSIDE", "OUTSIDE");
 
         Body purchase = Body.of("seller", "华强烟酒").and("bought", true).and("codes", List.of(bottles.code(0)));
-        BRAND.user.post("visits", purchase.and("region", "CN-GD").and("city", "深圳市")).expect(201);
+        BRAND.user
+                .post("visits", purchase.and("region", "CN-GD").and("city", "深圳市"))
+                .expect(201);
         assertThat(only().getString("what")).contains("华强烟酒", "广东省深圳市");
         assertThat(reasons(only())).contains("不在授权区域内：1");
     }
 
     private void authorise(String province, String city) {
-        dealer.authorise(TestPartner.scope("receive", "sell").and("regions", List.of(province)).and("territory", List.of(city)));
+        dealer.authorise(TestPartner.scope("receive", "sell")
+                .and("regions", List.of(province))
+                .and("territory", List.of(city)));
     }
 
     private Batch shipped(int count) {
@@ -217,14 +237,16 @@ class CityDiversionIT {
     }
 
     private static void locate(Batch batch, int first, int last, String city) {
-        IntStream.rangeClosed(first, last).forEach(item -> check(batch, item, CheckLocation.located(List.of(city)), network()));
+        IntStream.rangeClosed(first, last)
+                .forEach(item -> check(batch, item, CheckLocation.located(List.of(city)), network()));
     }
 
     /** As on the page: first without a place, then with it. */
     private static void check(Batch batch, int item, CheckLocation location, String address) {
         Visit phone = new Visit(address, "Mozilla/5.0 (phone)", true);
         Stream.of(CheckLocation.NONE, location)
-                .forEach(place -> APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(item), place, phone));
+                .forEach(place ->
+                        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(item), place, phone));
     }
 
     private List<JsonObject> alerts() {
@@ -256,17 +278,27 @@ class CityDiversionIT {
                 .and("redByHand", false)
                 .and("divertedItems", items)
                 .and("divertedPercent", 20);
-        return BRAND.admin.post("thresholds/dry-runs", thresholds).expect(200).object().getInt("divertedLots");
+        return BRAND.admin
+                .post("thresholds/dry-runs", thresholds)
+                .expect(200)
+                .object()
+                .getInt("divertedLots");
     }
 
     private static List<String> reasons(JsonObject alert) {
-        return Reply.rows(alert, "reasons").stream().map(reason -> reason.getString("text")).toList();
+        return Reply.rows(alert, "reasons").stream()
+                .map(reason -> reason.getString("text"))
+                .toList();
     }
 
     /** These fields of each row, separated by spaces. */
     private static List<String> fields(List<JsonObject> rows, String... names) {
         return rows.stream()
-                .map(row -> String.join(" ", Stream.of(names).map(name -> String.valueOf(row.get(name)).replace("\"", "")).toList()))
+                .map(row -> String.join(
+                        " ",
+                        Stream.of(names)
+                                .map(name -> String.valueOf(row.get(name)).replace("\"", ""))
+                                .toList()))
                 .toList();
     }
 

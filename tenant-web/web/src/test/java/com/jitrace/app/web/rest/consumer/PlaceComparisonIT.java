@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +8,9 @@ import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -177,7 +177,9 @@ class PlaceComparisonIT {
 
         hideTerritories(true);
         try {
-            assertThat(lastPosition(bottles)).as("it would give the hidden territory away").isEmpty();
+            assertThat(lastPosition(bottles))
+                    .as("it would give the hidden territory away")
+                    .isEmpty();
         } finally {
             hideTerritories(false);
         }
@@ -188,7 +190,10 @@ class PlaceComparisonIT {
         Batch bottles = shipped();
         hideTerritories(true);
         try {
-            assertThat(ApiClient.VISITOR.get(item(bottles) + "?near=CN-4403").expect(200).text())
+            assertThat(ApiClient.VISITOR
+                            .get(item(bottles) + "?near=CN-4403")
+                            .expect(200)
+                            .text())
                     .contains("place.other-region")
                     .doesNotContain("CN-4405");
             Wording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.CHINESE);
