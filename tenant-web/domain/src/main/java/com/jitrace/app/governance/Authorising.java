@@ -11,9 +11,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Revoke;
@@ -43,8 +41,7 @@ public class Authorising {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Outbox outbox;
-    private final ReadModel model;
+    private final AuthorisationRepository authorisations;
     private final Partnerships partnerships;
     private final ChainRules rules;
     private final TerritoryService territories;
@@ -53,8 +50,7 @@ public class Authorising {
     Authorising(
             UnitOfWork unitOfWork,
             Organisations organisations,
-            Outbox outbox,
-            ReadModel model,
+            AuthorisationRepository authorisations,
             Partnerships partnerships,
             ChainRules rules,
             TerritoryService territories) {
@@ -63,8 +59,7 @@ public class Authorising {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.outbox = outbox;
-        this.model = model;
+        this.authorisations = authorisations;
     }
 
     /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
@@ -84,8 +79,7 @@ public class Authorising {
         territories.narrow(brand, statement, scope.regions());
         partnerships.offerAgain(brand, partnerParty);
         String party = organisations.brandParty(brand);
-        return unitOfWork.inDatabaseOf(
-                brand, session -> outbox.add(session, brand, party, "authorise", admin, List.of(statement)));
+        return unitOfWork.inTransaction(() -> authorisations.add(admin, party, statement));
     }
 
     /** Revokes an authorisation; returns the id of the row in the brand's outbox. */
@@ -94,10 +88,9 @@ public class Authorising {
         OrganisationId brand = admin.organisation();
         String party = organisations.brandParty(brand);
         boolean powers = rules.haveBrandPowers();
-        return unitOfWork.inDatabaseOf(
-                brand,
-                session -> revocations(powers ? model.authorisations(session) : List.of(), authorisation).stream()
-                        .map(revocation -> outbox.add(session, brand, party, "revoke", admin, List.of(revocation)))
+        return unitOfWork.inTransaction(
+                () -> revocations(powers ? authorisations.all() : List.of(), authorisation).stream()
+                        .map(revocation -> authorisations.add(admin, party, revocation))
                         .toList()
                         .getLast());
     }
@@ -121,6 +114,6 @@ public class Authorising {
     /** The authorisations of this brand on the chain. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<CertifiedAuthorisation> all() {
-        return unitOfWork.inOwnDatabase(model::authorisationsForOwnGoods);
+        return unitOfWork.readOnly(authorisations::forOwnGoods);
     }
 }

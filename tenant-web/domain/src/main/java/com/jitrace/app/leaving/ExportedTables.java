@@ -3,6 +3,7 @@ package com.jitrace.app.leaving;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
@@ -50,7 +51,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
             receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
             sscc_serial unit_label brand_news warranty workshop service_entry
             brand_colour site site_staff console_zone passport_version passport_grant epcis_event epcis_anchor epcis_query
-            alert_threshold item_check_city item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
+            alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
 
     /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
     static final List<String> NAMES = Stream.of(
@@ -64,6 +65,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     SupplyRows.EXPORTED_TABLES,
                     SupplyConsent.EXPORTED_TABLES,
                     TerritoryRow.EXPORTED_TABLES,
+                    CityCheckQueries.EXPORTED_TABLES,
                     VisitedItems.EXPORTED_TABLES,
                     AdoptedSerials.EXPORTED_TABLES,
                     HandlingOpenEvents.EXPORTED_TABLES,

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -30,7 +31,7 @@ class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
             facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0), "product", "rm_product", "rm_batch");
     private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
-                    List.of("delivery_report", "site", "brand_colour", Arrivals.CONFIRMATIONS),
+                    List.of("delivery_report", "site", PresentingBrand.SETTINGS_TABLE, Arrivals.CONFIRMATIONS),
                     GoodsMarks.TABLES,
                     SupplyLinks.TABLES,
                     Alerts.TABLES)

@@ -31,10 +31,13 @@ public class PresentingBrand {
      */
     public record Shown(String language, BrandText text) {}
 
+    /** The one that {@link #HIDES_TERRITORIES} reads. */
+    public static final String SETTINGS_TABLE = "brand_colour";
+
     /** The condition that the brand hides the names of its partners' territories from consumers. */
     public static final Sql HIDES_TERRITORIES = Sql.of("EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)");
 
-    private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>("brand_colour");
+    private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);
     private static final QueryCache.Query<Map<String, BrandText>> WORDS = new QueryCache.Query<>("brand_words");
 
     private final Databases databases;
