@@ -29,6 +29,10 @@ import { refuseSecrets } from './home.js';
 
 const STEP_OF_ACT = { receipts: 'receive', shipments: 'ship', sales: 'sell', returns: 'return' };
 const ACTS = Object.keys(STEP_OF_ACT);
+/** A brand records these for partners that record nothing. */
+const STEP_OF_PARTNER_ACT = { 'partner-returns': 'receive', 'partner-transfers': 'ship' };
+const PARTNER_ACTS = Object.keys(STEP_OF_PARTNER_ACT);
+const hasAddressee = act => ['shipments', 'partner-transfers'].includes(act);
 const SEND_MILLIS = 1500;
 const RENEW_MILLIS = 60000;
 /** The server gives a receipt code for so long after the sale. */
@@ -141,9 +145,9 @@ async function listed(screen, wanted) {
 }
 
 async function scanning(screen, act, { account, receivers, steps }, { region, city, name }) {
-  const step = steps?.find(one => one.step === (STEP_OF_ACT[act] ?? act)),
+  const step = steps?.find(one => one.step === (STEP_OF_ACT[act] ?? STEP_OF_PARTNER_ACT[act] ?? act)),
     label = step?.label;
-  if (act === 'shipments' && !receivers.length) throw new Refusal('NO_RECEIVER');
+  if (hasAddressee(act) && !receivers.length) throw new Refusal('NO_RECEIVER');
   const open = scan => scan.account === account && scan.act === act && scan.state === 'scanned',
     typed = codeField('code');
   async function add(code) {
@@ -158,8 +162,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
     if (act === 'sales') for (const scan of (await scans()).filter(open)) await refuseRecalled(scan.code);
     const body = scan => ({
       codes: [scan.code],
-      region,
-      city,
+      ...(act === 'partner-transfers' ? {} : { region, city }),
       to: data.get('to') ?? undefined,
       at: act === 'sales' ? scan.at : undefined,
       step: label && act,
@@ -177,13 +180,13 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
     ),
     await listed(screen, open),
     form('work.record', record, [
-      act === 'shipments' &&
+      hasAddressee(act) &&
         choice(
           'to',
           receivers.map(one => [one.party, one.name]),
         ),
       packFields(step),
-      aside('work.place', name),
+      act !== 'partner-transfers' && aside('work.place', name),
     ]),
   );
 }
@@ -197,11 +200,12 @@ export async function work(screen, act) {
   if (!place || act === 'place')
     return screen.show(card('work.where', await placeForm(chosen => write('workplace', chosen).then(() => screen.go('#work')))), further);
   const ofPacks = (worker.steps ?? []).filter(step => step.label);
-  if (ACTS.includes(act) || ofPacks.some(({ step }) => step === act)) return scanning(screen, act, worker, place);
+  const acts = worker.forPartners && worker.receivers.length ? [...ACTS, ...PARTNER_ACTS] : ACTS;
+  if (acts.includes(act) || ofPacks.some(({ step }) => step === act)) return scanning(screen, act, worker, place);
   const others = (await scans()).filter(scan => scan.account !== worker.account && !['recorded', 'registered'].includes(scan.state)).length;
   screen.show(
     h('p', `${worker.name} · ${worker.organisation}`),
-    ACTS.map(one => link('work.' + one, '#work/' + one, '.plain')),
+    acts.map(one => link('work.' + one, '#work/' + one, '.plain')),
     ofPacks.map(({ step, label }) => h('a.btn.plain', { href: '#work/' + step, 'data-testid': 'work.' + step }, label)),
     further,
     await listed(screen, scan => scan.account === worker.account),

@@ -118,14 +118,20 @@ public class WritingServiceBooks {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(item.now()), ZoneOffset.UTC);
         if (item.isStolen()) {
             return Optional.of(CareRefusal.STOLEN);
-        } else if (sold.isEmpty()) {
+        } else if (sold.isEmpty() && !isRecalledAtPartner(item)) {
             return Optional.of(CareRefusal.NOT_SOLD);
-        } else if (entry.day().isBefore(sold.get().minusDays(1)) || entry.day().isAfter(today.plusDays(1))) {
+        } else if (sold.filter(day -> entry.day().isBefore(day.minusDays(1))).isPresent()
+                || entry.day().isAfter(today.plusDays(1))) {
             return Optional.of(CareRefusal.DAY);
         }
         return entry.words().isEmpty() || entry.words().length() > WORDS_CHARACTERS_MAX
                 ? Optional.of(CareRefusal.WORDS)
                 : Optional.empty();
+    }
+
+    /** The chain takes no sale of a recalled item, so its workshop cannot report one first. */
+    private static boolean isRecalledAtPartner(OwnableItem item) {
+        return item.verdict().recall().isPresent() && item.checked().way().withPartner();
     }
 
     private Optional<CareRefusal> add(Session session, OwnableItem item, ServiceEntry entry) {

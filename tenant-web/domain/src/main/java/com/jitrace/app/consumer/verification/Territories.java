@@ -49,7 +49,7 @@ public record Territories(
 
     /** The party that has the item or is to receive it. */
     static String holderOf(ItemState state) {
-        return state.addressee().isEmpty() ? state.custodian() : state.addressee();
+        return state.custody().holder();
     }
 
     boolean isPartner(String party) {

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Holdings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +52,11 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
 
     public static Set<String> silentPartners(Session session) {
         return Set.copyOf(SILENT.texts(session));
+    }
+
+    /** A query for those of these parties that are silent. */
+    public static Sql silentAmong(Collection<String> parties) {
+        return Sql.of("SELECT party_id FROM (?) silent WHERE party_id IN (?)", SILENT, parties);
     }
 
     /** A confirmation ends when more items join its row, because it says nothing about those. */

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Predicts by the validators' rules (docs/spec/entries.md) why they would refuse a step, as far as that is certain. An organisation sees every entry
@@ -48,9 +50,45 @@ public final class CustodyCheck {
 
     /** The obstacles for an act with these items; equal ones of neighbouring items are joined. */
     public List<BlockedGoods> items(Act act, List<BatchItems> items, String unit) {
+        return items(items, state -> found(act, state, unit));
+    }
+
+    /**
+     * The same for a step that the brand records for the partner that has or expects them.
+     *
+     * @param silent whether a partner records nothing
+     * @param addressee to whom they are handed on, or ""
+     */
+    public List<BlockedGoods> itemsOfPartner(List<BatchItems> items, Predicate<String> silent, String addressee) {
+        return items(items, state -> switch (state.status()) {
+            case "" -> Found.of(BlockReason.NOT_WITH_PARTNER);
+            case ItemState.RELEASED, ExpectedGoods.UNSURE ->
+                withPartner(goods.bestKnownCustody(state), silent, addressee);
+            default -> over(state);
+        });
+    }
+
+    /** The same for a whole unit. */
+    public Optional<BlockedGoods> unitOfPartner(String id, Predicate<String> silent, String addressee) {
+        return goods.topmost(id)
+                .flatMap(unit -> withPartner(unit.custody(), silent, addressee))
+                .map(found -> BlockedGoods.of(found.why(), NamedGoods.unit(id), found.other()));
+    }
+
+    private Optional<Found> withPartner(ItemState.Custody custody, Predicate<String> silent, String addressee) {
+        String partner = custody.holder();
+        if (partner.equals(author) || partner.isEmpty()) {
+            return Found.of(BlockReason.NOT_WITH_PARTNER);
+        } else if (!silent.test(partner)) {
+            return Found.of(BlockReason.PARTNER_RECORDS, partner);
+        }
+        return partner.equals(addressee) ? Found.of(BlockReason.WITH_ADDRESSEE, partner) : NOTHING;
+    }
+
+    private List<BlockedGoods> items(List<BatchItems> items, Function<ItemState, Optional<Found>> obstacle) {
         List<BlockedGoods> all = new ArrayList<>();
         for (ItemMap.Part<ItemState> part : goods.states(items)) {
-            found(act, part.value(), unit)
+            obstacle.apply(part.value())
                     .map(found -> BlockedGoods.of(
                             found.why(), NamedGoods.items(part.ref(), part.first(), part.last()), found.other()))
                     .ifPresent(blocked -> add(all, blocked));

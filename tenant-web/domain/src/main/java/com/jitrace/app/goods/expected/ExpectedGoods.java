@@ -149,6 +149,13 @@ public final class ExpectedGoods {
         return topmost(state.unit()).filter(UnitState::sure).map(UnitState::custody);
     }
 
+    /** The same, also if an uncertified step may change it. */
+    public ItemState.Custody bestKnownCustody(ItemState state) {
+        return state.unit().isEmpty()
+                ? state.custody()
+                : topmost(state.unit()).map(UnitState::custody).orElse(state.custody());
+    }
+
     /** Applies one more uncertified step. */
     public void expect(String author, Statement step) {
         if (step instanceof Movement movement) {

@@ -11,12 +11,14 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,9 +34,8 @@ import java.util.stream.IntStream;
 /** Turns the rows of a file of movements into steps, and reports each faulty cell. A step's row is its line. */
 final class ImportCheck {
     private static final int SUGGESTED_CODES_MAX = 200;
-    /** Acts that can name a case or pallet instead of an item. */
-    private static final Set<TableAct> OF_UNITS =
-            Set.of(TableAct.SHIP, TableAct.RECEIVE, TableAct.SELL, TableAct.PACK, TableAct.STEP);
+    /** The other acts can name a case or pallet instead of an item. */
+    private static final Set<TableAct> OF_ITEMS = Set.of(TableAct.RELEASE, TableAct.RETURN);
 
     private static final Pattern PARTY = Pattern.compile("[0-9a-f]{32}");
 
@@ -107,7 +108,7 @@ final class ImportCheck {
             check.progress(at);
             FieldRow row = rows.get(at);
             Optional<Selection.Found> goods = goods(row, labels.get(at), located);
-            Optional<PlaceInput> where = placeAndTime.where(row, act == TableAct.SELL);
+            Optional<PlaceInput> where = placeAndTime.where(row, act.act() == Act.SELL);
             Optional<Long> time = placeAndTime.at(row);
             Action action = action(row, labels.get(at), goods);
             if (!check.hasFault(row.line())) {
@@ -134,7 +135,7 @@ final class ImportCheck {
     private Optional<FieldFault> ofStatus(FieldRow row, String field, Function<String, RowStatus> statuses) {
         String typed = row.text(field);
         RowStatus status = typed.isEmpty() ? RowStatus.GOOD : statuses.apply(typed);
-        if (status == RowStatus.BAD && act != TableAct.RETURN) {
+        if (status == RowStatus.BAD && act != TableAct.RETURN && act != TableAct.PARTNER_RETURN) {
             return Optional.of(MovementProblem.STATUS.in(row, field));
         }
         if (status != RowStatus.GOOD) {
@@ -145,7 +146,7 @@ final class ImportCheck {
 
     private Optional<Selection.Found> goods(FieldRow row, LabelText label, Map<Code, IssuedItem> located) {
         String typed = row.text(MovementColumns.CODE);
-        if (OF_UNITS.contains(act) && SelectedItems.isUnit(plain.getOrDefault(typed, typed))) {
+        if (!OF_ITEMS.contains(act) && SelectedItems.isUnit(plain.getOrDefault(typed, typed))) {
             return Optional.of(unit(typed)).filter(unit -> isFirst(row, unit)).map(Selection.Found::ofUnit);
         }
         Optional<Code> code = Code.read(plain.getOrDefault(typed, label.serial()));
@@ -186,12 +187,13 @@ final class ImportCheck {
             case RELEASE ->
                 releases.read(row, label, fault -> check.fault(fault.withCode(MovementProblem.codeOf(fault.code()))));
             case PACK -> Action.Pack.into(into(row));
-            case SHIP ->
+            case SHIP, PARTNER_TRANSFER ->
                 new Action.Ship(
                         goods.flatMap(found -> to(row, found)).orElse(""),
-                        DespatchAdvice.of(number(row, MovementColumns.ORDER), number(row, MovementColumns.DESPATCH)));
-            case RECEIVE -> new Action.Receive();
-            case SELL -> new Action.Sell();
+                        DespatchAdvice.of(number(row, MovementColumns.ORDER), number(row, MovementColumns.DESPATCH)),
+                        act.isForPartner());
+            case RECEIVE, PARTNER_RETURN -> new Action.Receive(act.isForPartner());
+            case SELL, PARTNER_SALE -> new Action.Sell(act.isForPartner());
             case RETURN -> new Action.Return();
             case STEP -> new Action.PackStep(row.text(MovementColumns.STEP).toLowerCase(Locale.ROOT));
         };
@@ -218,7 +220,8 @@ final class ImportCheck {
     }
 
     private String into(FieldRow row) {
-        if (!SelectedItems.isUnit(row.text(MovementColumns.INTO))) {
+        if (!SelectedItems.isUnit(row.text(MovementColumns.INTO))
+                && !UnitNumber.isOwn(row.text(MovementColumns.INTO))) {
             check.fault(MovementProblem.INTO.in(row, MovementColumns.INTO));
         }
         return unit(row.text(MovementColumns.INTO));

@@ -74,6 +74,10 @@ final class MovementColumns {
 
     static List<FileField> of(TableAct act, Table table) {
         List<FileField> fields = new ArrayList<>(OF_EACH_ACT);
+        if (act != TableAct.PACK && table.header().stream().noneMatch(fields.getFirst()::isCalled)) {
+            // a warehouse's list has only the numbers of cases or pallets
+            fields.set(0, field(CODE, Header.CASE, Header.PALLET));
+        }
         if (IntStream.range(0, table.header().size())
                 .anyMatch(column -> Header.TIME.or(Header.TIME_OF_SALE).test(table.name(column))
                         && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
@@ -81,7 +85,7 @@ final class MovementColumns {
         }
         fields.addAll(
                 switch (act) {
-                    case SHIP ->
+                    case SHIP, PARTNER_TRANSFER ->
                         List.of(
                                 ADDRESSEE,
                                 field(ORDER, Header.ORDER).brokenBy(cell -> false),
@@ -90,9 +94,9 @@ final class MovementColumns {
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), DayColumns.FIELDS.stream())
                                 .toList();
-                    case SELL, RETURN -> TillColumns.FIELDS;
+                    case SELL, RETURN, PARTNER_SALE -> TillColumns.FIELDS;
                     case STEP -> List.of(field(STEP, Header.STEP));
-                    case RECEIVE -> List.<FileField>of();
+                    case RECEIVE, PARTNER_RETURN -> List.<FileField>of();
                 });
         return fields;
     }

@@ -98,7 +98,9 @@ public class MovementImporter implements Importer {
     /** Those that the user's roles allow. */
     public static List<String> actsOf(UnitOfWork unitOfWork) {
         return Stream.of(TableAct.values())
-                .filter(one -> MovementRoles.allow(unitOfWork, one.act()))
+                .filter(one -> one.isForPartner()
+                        ? MovementRoles.allowForPartners(unitOfWork)
+                        : MovementRoles.allow(unitOfWork, one.act()))
                 .map(TableAct::written)
                 .toList();
     }

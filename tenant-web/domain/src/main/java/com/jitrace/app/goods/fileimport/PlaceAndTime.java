@@ -2,6 +2,7 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.movement.step.EventTime;
+import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -70,6 +71,18 @@ final class PlaceAndTime {
         List<Long> meanings = EventTime.meanings(typed, zone, now);
         Optional<Long> recent =
                 meanings.stream().filter(time -> EventTime.isRecent(time, now)).findFirst();
+        if (recent.isEmpty() && MovementImporter.act(check.options()) == TableAct.PARTNER_SALE) {
+            // the engine checks its age; a day like 3/4/2027 must be written clearly
+            return Optional.of(meanings)
+                    .filter(all -> all.size() == 1)
+                    .map(List::getFirst)
+                    .or(() -> {
+                        check.fault(MovementProblem.TIME_FORM
+                                .in(row, MovementColumns.AT)
+                                .withValue(typed));
+                        return Optional.empty();
+                    });
+        }
         if (recent.isEmpty()) {
             // no suggestion: a program that took it would record another day
             MovementProblem problem = meanings.isEmpty() ? MovementProblem.TIME_FORM : MovementProblem.TIME_WINDOW;

@@ -86,9 +86,7 @@ public record StepReport(FileCheck check, UnaryOperator<String> partyName) {
                                         texts,
                                         goods,
                                         1,
-                                        one.why() == BlockReason.UNDER_WAY
-                                                ? partyName.apply(one.other())
-                                                : one.other()))
+                                        one.why().namesParty() ? partyName.apply(one.other()) : one.other()))
                                 .orElseGet(() -> refusal.sentence(texts)))
                 .inLine(line);
     }

@@ -44,7 +44,7 @@ record TillColumns(TableAct act, boolean signed) {
     /** Present if the row is not what the file records. */
     Optional<FieldFault> fault(FieldRow row) {
         return switch (act) {
-            case SELL -> refundIn(row).map(field -> MovementProblem.NO_SALE.in(row, field));
+            case SELL, PARTNER_SALE -> refundIn(row).map(field -> MovementProblem.NO_SALE.in(row, field));
             case RETURN -> saleIn(row).map(field -> MovementProblem.NO_RETURN.in(row, field));
             default -> Optional.empty();
         };

@@ -51,7 +51,7 @@ final class ValueColumns {
     private static Stream<FieldSet> ofSteps(PackDescription pack, TableAct act) {
         return act == TableAct.STEP
                 ? pack.businessSteps().stream().map(step -> new FieldSet(pack, step.attributes()))
-                : Stream.of(pack.stepFields(act.written()));
+                : Stream.of(pack.stepFields(act.act().written()));
     }
 
     private static boolean has(Stream<FieldSet> sets, String name) {

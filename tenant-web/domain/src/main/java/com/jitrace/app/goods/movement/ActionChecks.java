@@ -13,7 +13,7 @@ import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.entry.Act;
@@ -104,7 +104,7 @@ class ActionChecks {
     /** A number can be used again after a year, or when its unit is empty. */
     private static Optional<Refusal> ofPacking(Draft draft, Action.Pack pack) {
         return pack.label()
-                .map(Sscc::value)
+                .map(UnitNumber::value)
                 .filter(number -> pack.target() == Action.Pack.Target.NEW && draft.recentNumbers.contains(number))
                 .filter(number -> !draft.goods
                         .contents(draft.unitId(number).orElseThrow())

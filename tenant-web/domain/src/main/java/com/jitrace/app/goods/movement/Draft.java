@@ -35,6 +35,9 @@ final class Draft {
 
     final Set<String> openedUnits = new LinkedHashSet<>();
 
+    /** The ids of the cases that replace those on pallets in transit, by the old ones. */
+    final Map<String, String> repacked = new HashMap<>();
+
     /** The stored and stated days of lots, by {@link #lotKey}. */
     final Map<String, LotDays> lotDays = new HashMap<>();
 
@@ -82,6 +85,10 @@ final class Draft {
     /** Lets later steps meet the goods as these steps and their entries leave them. */
     void advance(List<PlannedStep> accepted, List<PlannedEntry> written) {
         written.forEach(entry -> entry.applyTo(goods));
+        if (!repacked.isEmpty()) {
+            unitIds.replaceAll((name, id) ->
+                    goods.unit(repacked.getOrDefault(id, id)).isPresent() ? repacked.getOrDefault(id, id) : id);
+        }
         for (PlannedStep one : accepted) {
             Action action = one.lot()
                     .<Action>map(lot ->

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.PackGoods;
@@ -28,6 +29,7 @@ import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -80,22 +82,12 @@ class MovementPlanner {
                         divided(release.items(), Limits.ENTRY_ITEMS_MAX)
                                 .map(some -> step(Action.Release.of("", LotDays.NONE), some, release.where(), values))
                                 .toList());
-            case ShipGoods ship ->
-                planOne(
-                        who,
-                        step(
-                                new Action.Ship(ship.toParty(), ship.advice(), ship.partialCase()),
-                                ship.goods(),
-                                ship.where(),
-                                values));
+            case ShipGoods ship -> planOne(who, step(ship, false, values));
             case TransferGoods transfer ->
                 planOne(who, new Step(0, new Action.Transfer(), transfer.goods(), Optional.of(transfer.to())));
-            case ReceiveGoods receive ->
-                planOne(who, step(new Action.Receive(), receive.goods(), receive.where(), values));
-            case SellGoods sell ->
-                planOne(
-                        who,
-                        new Step(0, new Action.Sell(), sell.goods(), Optional.of(sell.where()), sell.at(), values));
+            case ReceiveGoods receive -> planOne(who, step(receive, false, values));
+            case SellGoods sell -> planOne(who, step(sell, false, values));
+            case ForPartner(MovementCommand step) -> planOne(who, step(step, true, values));
             case ReturnGoods back -> planOne(who, step(new Action.Return(), back.goods(), back.where(), values));
             case RecordStep step ->
                 planOne(who, step(new Action.PackStep(step.step()), step.goods(), step.where(), values));
@@ -107,6 +99,22 @@ class MovementPlanner {
             case NameLot name -> laterLots.plan(who, name);
             case CorrectGoods correct -> corrections.correct(who, correct);
             case CorrectRecord correct -> corrections.correct(who, correct.submission(), correct.where());
+        };
+    }
+
+    /** Of a shipment, receipt or sale. */
+    private static Step step(MovementCommand command, boolean forPartner, Map<String, String> values) {
+        return switch (command) {
+            case ShipGoods ship ->
+                step(
+                        new Action.Ship(ship.toParty(), ship.advice(), ship.partialCase(), forPartner),
+                        ship.goods(),
+                        ship.where(),
+                        values);
+            case ReceiveGoods receive -> step(new Action.Receive(forPartner), receive.goods(), receive.where(), values);
+            case SellGoods sell ->
+                new Step(0, new Action.Sell(forPartner), sell.goods(), Optional.of(sell.where()), sell.at(), values);
+            default -> throw new IllegalArgumentException("not a shipment, receipt or sale: " + command);
         };
     }
 
@@ -186,7 +194,7 @@ class MovementPlanner {
     }
 
     private MovementPlan pack(SignedIn who, List<Step> before, PackGoods command) {
-        Optional<Sscc> label = command.sscc().flatMap(Sscc::read);
+        Optional<UnitNumber> label = command.sscc().flatMap(UnitNumber::read);
         if (command.sscc().isPresent() && label.isEmpty()) {
             String typed = command.sscc().get();
             return MovementPlan.refused(typed, Sscc.isMeant(typed) ? "capture.sscc-check" : "capture.sscc");
@@ -277,7 +285,7 @@ class MovementPlanner {
         return new Action.Pack(
                 ids.next(),
                 Action.Pack.Target.NEW,
-                numbers.hasNext() ? Optional.of(numbers.next()) : Optional.empty(),
+                numbers.hasNext() ? Optional.of(UnitNumber.of(numbers.next())) : Optional.empty(),
                 false);
     }
 

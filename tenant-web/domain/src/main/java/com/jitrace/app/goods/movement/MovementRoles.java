@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
+import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.PackGoods;
@@ -46,6 +47,11 @@ public final class MovementRoles {
                 };
     }
 
+    /** Whether the user may record steps for the brand's partners. */
+    public static boolean allowForPartners(UnitOfWork unitOfWork) {
+        return unitOfWork.user().has(Role.BRAND_ADMIN) || unitOfWork.user().has(Role.BRAND_USER);
+    }
+
     private static boolean isContractManufacturer(UnitOfWork unitOfWork) {
         return unitOfWork.readDatabaseOf(
                         unitOfWork.user().organisation(),
@@ -60,24 +66,27 @@ public final class MovementRoles {
     }
 
     static void require(UnitOfWork unitOfWork, MovementCommand command) {
-        require(
-                unitOfWork,
-                switch (command) {
-                    case ReleaseGoods release -> Act.RELEASE;
-                    case ReleaseRange release -> Act.RELEASE;
-                    case ReleaseAndPackGoods both -> Act.RELEASE;
-                    case NameLot name -> Act.RELEASE;
-                    case PackGoods pack -> Act.PACK;
-                    case FillCases fill -> Act.PACK;
-                    case UnpackGoods unpack -> Act.UNPACK;
-                    case ShipGoods ship -> Act.SHIP;
-                    case TransferGoods transfer -> Act.SHIP;
-                    case ReceiveGoods receive -> Act.RECEIVE;
-                    case SellGoods sell -> Act.SELL;
-                    case ReturnGoods back -> Act.RETURN;
-                    case RecordStep step -> Act.OBSERVE;
-                    case CorrectRecord correct -> Act.CORRECT;
-                    case CorrectGoods correct -> Act.CORRECT;
-                });
+        require(unitOfWork, act(command));
+    }
+
+    private static Act act(MovementCommand command) {
+        return switch (command) {
+            case ForPartner(MovementCommand step) -> act(step);
+            case ReleaseGoods release -> Act.RELEASE;
+            case ReleaseRange release -> Act.RELEASE;
+            case ReleaseAndPackGoods both -> Act.RELEASE;
+            case NameLot name -> Act.RELEASE;
+            case PackGoods pack -> Act.PACK;
+            case FillCases fill -> Act.PACK;
+            case UnpackGoods unpack -> Act.UNPACK;
+            case ShipGoods ship -> Act.SHIP;
+            case TransferGoods transfer -> Act.SHIP;
+            case ReceiveGoods receive -> Act.RECEIVE;
+            case SellGoods sell -> Act.SELL;
+            case ReturnGoods back -> Act.RETURN;
+            case RecordStep step -> Act.OBSERVE;
+            case CorrectRecord correct -> Act.CORRECT;
+            case CorrectGoods correct -> Act.CORRECT;
+        };
     }
 }

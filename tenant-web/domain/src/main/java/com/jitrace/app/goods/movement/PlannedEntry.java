@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The goods of similar steps that one entry names.
@@ -39,6 +41,8 @@ import java.util.Optional;
  * @param contents what goes into that unit or comes out of it
  * @param label the new number of that unit
  * @param pallet off which a shipped case is taken first
+ * @param from the custodian in whose place the brand ships the goods, to their addressee or else to itself
+ * @param record the act of the step, which a record may need entries of other acts for
  */
 record PlannedEntry(
         Action action,
@@ -46,13 +50,25 @@ record PlannedEntry(
         BrandShare share,
         Optional<Packing.Contents> contents,
         Optional<String> label,
-        Optional<String> pallet) {
+        Optional<String> pallet,
+        Optional<String> from,
+        Act record) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
     private static final String BUSINESS_STEP_KIND = "pack-step";
 
     /** So many ids fit into the bytes of an entry. */
     private static final int UNITS_MAX = 500;
+
+    PlannedEntry(
+            Action action,
+            Recording.Event event,
+            BrandShare share,
+            Optional<Packing.Contents> contents,
+            Optional<String> label,
+            Optional<String> pallet) {
+        this(action, event, share, contents, label, pallet, Optional.empty(), event.act());
+    }
 
     /** The entries for steps that differ only in their goods and times. */
     static List<PlannedEntry> of(Draft draft, List<PlannedStep> alike) {
@@ -65,7 +81,8 @@ record PlannedEntry(
         alike.forEach(one -> one.moved.forEach(share -> share.unit()
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
         List<PlannedEntry> entries = new ArrayList<>();
-        for (List<PlannedStep> atOnce : StepRound.grouped(alike, one -> one.at).values()) {
+        for (List<PlannedStep> atOnce :
+                StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay)).values()) {
             PlannedStep first = atOnce.getFirst();
             List<BrandShare> shares = atOnce.stream()
                     .flatMap(one -> one.moved.stream()
@@ -78,13 +95,18 @@ record PlannedEntry(
                 Optional<CanonicalJson> document = Optional.ofNullable(
                                 first.documents.get(share.party().tenant()))
                         .map(StepDocument::json);
-                entries.add(new PlannedEntry(
-                        first.action(),
-                        event(first, document),
-                        share,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Recording.palletLeft(draft.goods, first.step.act(), share)));
+                Recording.Event event = event(first, document);
+                if (first.action().forPartner()) {
+                    entries.addAll(new PartnerEntries(draft, first.action(), event).of(share));
+                } else {
+                    entries.add(new PlannedEntry(
+                            first.action(),
+                            event,
+                            share,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Recording.palletLeft(draft.goods, first.step.act(), share)));
+                }
             }
         }
         return entries;
@@ -104,7 +126,7 @@ record PlannedEntry(
         return entries;
     }
 
-    private static List<Packing.Contents> portions(List<BatchItems> items, List<String> units) {
+    static List<Packing.Contents> portions(List<BatchItems> items, List<String> units) {
         if (ItemLists.ranges(items) + units.size() <= UNITS_MAX && ItemLists.count(items) <= Limits.ENTRY_ITEMS_MAX) {
             return List.of(new Packing.Contents(items, units));
         }
@@ -118,7 +140,7 @@ record PlannedEntry(
     }
 
     private static Recording.Event event(PlannedStep one, Optional<CanonicalJson> document) {
-        return new Recording.Event(one.step.act(), one.step.where(), one.at, document);
+        return new Recording.Event(one.step.act(), one.step.where(), one.at, document, one.earlierDay);
     }
 
     /** @param lot of a release */
@@ -131,17 +153,32 @@ record PlannedEntry(
             case Action.Pack pack -> List.of(new Pack(share.unit().orElseThrow(), contents.orElseThrow(), details));
             case Action.Unpack unpack ->
                 List.of(new Unpack(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case Action.Ship ship -> List.of(new Ship(goods, ship.to(), details));
+            case Action.Ship ship -> List.of(new Ship(goods, ship.to(), from, details));
             case Action.Transfer transfer ->
                 List.of(new Ship(goods, share.party().id(), details), new Receive(goods, details));
-            case Action.Receive receive -> List.of(new Receive(goods, details));
-            case Action.Sell sell -> List.of(new Sell(goods, details));
+            case Action.Receive receive -> from.isEmpty() ? List.of(new Receive(goods, details)) : takenBack(details);
+            case Action.Sell sell ->
+                from.isEmpty()
+                        ? List.of(new Sell(goods, details))
+                        : Stream.concat(takenBack(withoutPlace(details)).stream(), Stream.of(new Sell(goods, details)))
+                                .toList();
             case Action.Supply supply -> List.of(new Sell(goods, details));
             case Action.Cancel cancel -> List.of(new Cancel(goods, details));
             case Action.Return back -> List.of(new Return(goods, details));
             case Action.PackStep step -> List.of(new Observe(goods, BUSINESS_STEP_KIND, details));
             case Action.Unpredictable other -> throw new IllegalStateException("no entry records " + other);
         };
+    }
+
+    /** Only an addressee can receive goods, so the brand first orders their shipment to itself. */
+    private List<Statement> takenBack(Details details) {
+        return List.of(
+                new Ship(share.goods(), share.party().id(), from, withoutPlace(details)),
+                new Receive(share.goods(), details));
+    }
+
+    private static Details withoutPlace(Details details) {
+        return new Details(details.auth(), details.at(), Optional.empty(), Optional.empty());
     }
 
     /** Changes the goods as the chain will. */

@@ -1,7 +1,9 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -10,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,12 @@ import java.util.stream.Stream;
 final class PlannedStep {
 
     final Step step;
+
+    /** The time of its entries. */
     final long at;
+
+    /** The day of a reported sale that is older than an entry may be. */
+    final Optional<LocalDate> earlierDay;
 
     /** The items that it names one by one. */
     final List<BrandShare> namedItems;
@@ -53,7 +61,11 @@ final class PlannedStep {
 
     PlannedStep(Step step, long now, List<BrandShare> namedItems, List<String> namedUnits) {
         this.step = step;
-        this.at = Math.min(now, step.at().orElse(now));
+        long stated = Math.min(now, step.at().orElse(now));
+        this.earlierDay = step.where()
+                .filter(place -> step.isReportedSale() && !EventTime.isRecent(stated, now))
+                .map(place -> TimeZones.day(stated, place.region()));
+        this.at = earlierDay.isPresent() ? now : stated;
         this.namedItems = namedItems;
         this.namedUnits = namedUnits;
     }

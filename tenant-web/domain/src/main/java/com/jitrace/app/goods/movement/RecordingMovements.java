@@ -107,7 +107,9 @@ public class RecordingMovements {
         CheckedSteps checked = checker.check(who.organisation(), steps);
         for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
             List<CheckedSteps.RefusedStep> refused = checked.refused().stream()
-                    .filter(one -> one.step().act() == act && !one.follows())
+                    .filter(one -> one.step().act() == act
+                            && !one.follows()
+                            && !one.step().action().forPartner())
                     .toList();
             List<String> regions = refused.stream()
                     .map(one -> one.step().where().map(PlaceInput::region).orElse(""))

@@ -34,7 +34,8 @@ record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDat
                     case Action other -> other;
                 },
                 withCity ? where : where.map(place -> new PlaceInput(place.region(), "")),
-                where.filter(place -> one.step.act() == Act.SELL).map(place -> TimeZones.day(one.at, place.region())),
+                where.filter(place -> one.step.act() == Act.SELL)
+                        .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
                 forPacks ? one.step.values() : Map.of());
     }
 

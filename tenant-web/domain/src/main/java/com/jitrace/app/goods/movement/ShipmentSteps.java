@@ -48,7 +48,7 @@ class ShipmentSteps {
     List<Step> recognise(OrganisationId self, List<Step> steps) {
         Map<String, Optional<Party>> byAddressee = new HashMap<>();
         return steps.stream()
-                .map(step -> step.action() instanceof Action.Ship ship
+                .map(step -> step.action() instanceof Action.Ship ship && !ship.forPartner()
                         ? byAddressee
                                 .computeIfAbsent(ship.to(), to -> asSupplierOf(self, to))
                                 .filter(party -> isOfOtherBrands(party, step.goods()))

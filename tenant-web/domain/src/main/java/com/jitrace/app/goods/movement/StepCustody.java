@@ -31,9 +31,11 @@ class StepCustody {
 
     private final Databases databases;
     private final AuthorisationChoice authorisations;
+    private final PartnerStepCheck forPartners;
 
     @Inject
-    StepCustody(Databases databases, AuthorisationChoice authorisations) {
+    StepCustody(Databases databases, AuthorisationChoice authorisations, PartnerStepCheck forPartners) {
+        this.forPartners = forPartners;
         this.databases = databases;
         this.authorisations = authorisations;
     }
@@ -45,7 +47,7 @@ class StepCustody {
             PlannedStep first = alike.getFirst();
             WholeUnits whole = new WholeUnits(
                     draft.goods,
-                    first.step.act(),
+                    first.action().forPartner() ? Act.SHIP : first.step.act(),
                     first.keepsUnits()
                             ? alike.stream().flatMap(one -> one.goods.stream()).toList()
                             : List.of());
@@ -58,11 +60,17 @@ class StepCustody {
                                     one.target,
                                     unit -> one.goods.getFirst().party().id()));
                 }
-                if (one.isAccepted() && one.predictable && draft.goods.isReliable()) {
+                if (one.isAccepted() && !one.action().forPartner() && one.predictable && draft.goods.isReliable()) {
                     one.moved.forEach(share -> checkShare(draft, one, share));
                     draft.mayBeOutdated |= !one.isAccepted();
                 }
             }
+        }
+        List<PlannedStep> ofPartners = round.accepted().stream()
+                .filter(one -> one.action().forPartner())
+                .toList();
+        if (!ofPartners.isEmpty()) {
+            forPartners.check(draft, ofPartners);
         }
     }
 
@@ -98,7 +106,7 @@ class StepCustody {
     }
 
     /** A row with one item hears of that item, also if it fills a unit together with other rows. */
-    private static Refusal asNamed(PlannedStep one, Refusal ofUnit) {
+    static Refusal asNamed(PlannedStep one, Refusal ofUnit) {
         if (one.step.goods() instanceof Selection.Found found
                 && found.units().isEmpty()
                 && found.items().size() == 1) {

@@ -17,6 +17,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -77,7 +78,7 @@ class StepResolver {
                 .toList();
         List<String> numbers = steps.stream()
                 .flatMap(step -> step.action() instanceof Action.Pack pack ? pack.label().stream() : Stream.empty())
-                .map(Sscc::value)
+                .map(UnitNumber::value)
                 .toList();
         Set<String> names = new HashSet<>(numbers);
         for (PlannedStep one : planned) {
@@ -117,8 +118,9 @@ class StepResolver {
 
     private static Optional<Refusal> misformed(Step step, long now) {
         long at = step.at().orElse(now);
-        if (at > now + AHEAD_MILLIS_MAX || !EventTime.isRecent(Math.min(at, now), now)) {
-            return Optional.of(new Refusal("at", "capture.time-window"));
+        if (at > now + AHEAD_MILLIS_MAX || !EventTime.fits(Math.min(at, now), now, step.isReportedSale())) {
+            return Optional.of(
+                    new Refusal("at", step.isReportedSale() ? "capture.reported-time" : "capture.time-window"));
         }
         return switch (step.action()) {
             case Action.Ship ship

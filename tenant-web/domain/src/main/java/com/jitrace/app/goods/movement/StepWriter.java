@@ -109,7 +109,8 @@ class StepWriter {
             Map<String, String> lotIds,
             List<Opening> openings) {
         List<BrandShare> received = checked.entries().stream()
-                .filter(entry -> entry.action() instanceof Action.Receive)
+                .filter(entry -> entry.action() instanceof Action.Receive
+                        && !entry.action().forPartner())
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
@@ -126,7 +127,8 @@ class StepWriter {
             rows.addAll(send(session, who, ofOneAct, advised, lotIds, openings));
         }
         Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
-                .filter(entry -> entry.contents().isPresent())
+                .filter(entry -> entry.contents().isPresent()
+                        && entry.record() == entry.event().act())
                 .findFirst()
                 .flatMap(entry -> entry.share().unit())
                 .map(id -> new Recorded.Unit(id, labels.sscc(session, id).orElse(id)));
@@ -137,8 +139,7 @@ class StepWriter {
     private static List<List<PlannedEntry>> byAct(List<PlannedEntry> entries) {
         List<List<PlannedEntry>> all = new ArrayList<>();
         for (PlannedEntry entry : entries) {
-            if (all.isEmpty()
-                    || all.getLast().getLast().event().act() != entry.event().act()) {
+            if (all.isEmpty() || all.getLast().getLast().record() != entry.record()) {
                 all.add(new ArrayList<>());
             }
             all.getLast().add(entry);
@@ -154,7 +155,7 @@ class StepWriter {
             Map<String, String> lotIds,
             List<Opening> openings) {
         Recording.Entries entries =
-                recording.begin(session, planned.getFirst().event().act().written());
+                recording.begin(session, planned.getFirst().record().written());
 
         for (PlannedEntry entry : planned) {
             BrandShare share = entry.share();

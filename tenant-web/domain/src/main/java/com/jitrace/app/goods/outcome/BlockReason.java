@@ -31,6 +31,12 @@ public enum BlockReason {
     TO_RECEIVE,
     /** This organisation has shipped them. */
     UNDER_WAY,
+    /** The brand wants to record a step for a partner, but has or expects them itself. */
+    NOT_WITH_PARTNER,
+    /** The same, but their partner records its own steps. */
+    PARTNER_RECORDS,
+    /** The brand wants to hand them on to the partner that has them. */
+    WITH_ADDRESSEE,
     PACKED,
     /** They are on their way to this organisation in a unit, which must be received as a whole. */
     COMES_PACKED,
@@ -61,6 +67,11 @@ public enum BlockReason {
     /** Key of the text. */
     public String code() {
         return "capture." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether {@link BlockedGoods#other} is a party. */
+    public boolean namesParty() {
+        return this == UNDER_WAY || this == PARTNER_RECORDS || this == WITH_ADDRESSEE;
     }
 
     /** Whether {@link BlockedGoods#other} is a unit. */

@@ -15,7 +15,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -77,10 +77,10 @@ class CheckingPackings {
     }
 
     /** Those of these numbers that a case or pallet has already. */
-    Set<String> inUse(Stream<Sscc> numbers) {
+    Set<String> inUse(Stream<UnitNumber> numbers) {
         return resolver.unitIds(
                         unitOfWork.user().organisation(),
-                        numbers.map(Sscc::value).collect(Collectors.toSet()))
+                        numbers.map(UnitNumber::value).collect(Collectors.toSet()))
                 .keySet();
     }
 
@@ -110,7 +110,7 @@ class CheckingPackings {
     }
 
     /** Recorded cases onto a pallet; a case's line is its place in the list, from 1. */
-    Plan ofCases(List<Sscc> cases, Sscc pallet, Optional<PlaceInput> where) {
+    Plan ofCases(List<UnitNumber> cases, UnitNumber pallet, Optional<PlaceInput> where) {
         CheckedSteps packing = movements.check(IntStream.range(0, cases.size())
                 .mapToObj(at -> LineSteps.onPallet(at + 1, cases.get(at), pallet, where))
                 .toList());
@@ -132,7 +132,7 @@ class CheckingPackings {
         return refusals.stream().findFirst().map(refusal -> aboutOne(refusal, item.code()));
     }
 
-    static Refusal numberInUse(Sscc number) {
+    static Refusal numberInUse(UnitNumber number) {
         return new Refusal(number.value(), "line.number-in-use").withArguments(number.value());
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
@@ -46,11 +46,11 @@ final class LineFile {
     private final Map<String, Code> codes;
     private final ReleaseColumns releases;
     private final Function<String, RowStatus> statuses;
-    private final Map<String, Optional<Sscc>> numbers = new HashMap<>();
+    private final Map<String, Optional<UnitNumber>> numbers = new HashMap<>();
     private final Map<Code, PackedItem> items = new LinkedHashMap<>();
-    private final Map<Sscc, PackedItem> firstOfCase = new HashMap<>();
+    private final Map<UnitNumber, PackedItem> firstOfCase = new HashMap<>();
     /** In a list of parents and children, the rows that put a case on a pallet. */
-    private final Map<Sscc, FieldRow> rowsOfCases = new HashMap<>();
+    private final Map<UnitNumber, FieldRow> rowsOfCases = new HashMap<>();
 
     /** @param codes by the text of their cell */
     LineFile(FileCheck check, Map<String, Code> codes) {
@@ -67,9 +67,8 @@ final class LineFile {
         check.askAboutStatus();
         boolean pairs =
                 !Header.CASE.test(check.file().header(CASE)) && !check.file().has(PALLET);
-        Map<Boolean, List<FieldRow>> rows = check.wholeRows().stream()
-                .collect(Collectors.partitioningBy(
-                        row -> pairs && Sscc.read(row.text(CODE)).isPresent()));
+        Map<Boolean, List<FieldRow>> rows =
+                check.wholeRows().stream().collect(Collectors.partitioningBy(row -> pairs && isCase(row.text(CODE))));
         rows.getOrDefault(true, List.of()).forEach(this::readCase);
         rows.getOrDefault(false, List.of()).stream().filter(this::isGood).forEach(this::readItem);
         items.values()
@@ -92,6 +91,10 @@ final class LineFile {
         return List.copyOf(items.values());
     }
 
+    private boolean isCase(String child) {
+        return UnitNumber.read(child).isPresent() && !(UnitNumber.isOwn(child) && codes.containsKey(child));
+    }
+
     /** An item may be rejected first and pass later, but not the other way round. */
     private boolean isGood(FieldRow row) {
         RowStatus status = statuses.apply(row.text(STATUS));
@@ -109,8 +112,8 @@ final class LineFile {
         return status == RowStatus.GOOD;
     }
 
-    private Optional<Sscc> number(FieldRow row, String field) {
-        return numbers.computeIfAbsent(row.text(field), Sscc::read);
+    private Optional<UnitNumber> number(FieldRow row, String field) {
+        return numbers.computeIfAbsent(row.text(field), UnitNumber::read);
     }
 
     private void readCase(FieldRow row) {
@@ -128,8 +131,8 @@ final class LineFile {
         check.progress(items.size());
         LabelText label = LabelText.of(row.text(CODE));
         Optional<Code> code = Optional.ofNullable(codes.get(row.text(CODE)));
-        Optional<Sscc> inCase = number(row, CASE);
-        Optional<Sscc> pallet =
+        Optional<UnitNumber> inCase = number(row, CASE);
+        Optional<UnitNumber> pallet =
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
         Action.Release release = releases.read(row, label, check::fault);
         if (code.isEmpty()) {

@@ -10,8 +10,8 @@ import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceOption;
-import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -142,7 +142,7 @@ public class LineImporter implements Importer {
                                 .with(LineFile.CASE, item.inCase().value())
                                 .with(
                                         LineFile.PALLET,
-                                        item.pallet().map(Sscc::value).orElse("")),
+                                        item.pallet().map(UnitNumber::value).orElse("")),
                         item.release())));
         check.addFindings(plan.steps().findings());
         check.setFact(ITEMS, items.size());

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.chain.entry.Act;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +68,7 @@ record LineSteps(List<PackedItem> items, Map<Code, IssuedItem> own, Optional<Pla
         return steps;
     }
 
-    static Step onPallet(int row, Sscc inCase, Sscc pallet, Optional<PlaceInput> where) {
+    static Step onPallet(int row, UnitNumber inCase, UnitNumber pallet, Optional<PlaceInput> where) {
         return new Step(row, Action.Pack.into(pallet.value()), Selection.Found.ofUnit(inCase.value()), where);
     }
 

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -90,7 +91,9 @@ public class PackingByScans {
             if (station.awaits() == Station.Awaited.ITEM) {
                 return Sscc.isMeant(text) ? refused("line.item-awaited") : add(station, text);
             }
-            return Sscc.read(text)
+            return UnitNumber.read(text)
+                    .filter(number -> !UnitNumber.isOwn(text)
+                            || checking.read(List.of(text)).isEmpty())
                     .map(number -> label(station, number))
                     .orElseGet(() -> refused(Sscc.isMeant(text) ? "capture.sscc-check" : "line.label-awaited"));
         });
@@ -160,7 +163,7 @@ public class PackingByScans {
                 .orElseGet(() -> advance(station, next, List.of()));
     }
 
-    private List<Refusal> label(Station station, Sscc number) {
+    private List<Refusal> label(Station station, UnitNumber number) {
         if (!checking.inUse(Stream.of(number)).isEmpty()) {
             return List.of(CheckingPackings.numberInUse(number));
         }
@@ -210,7 +213,7 @@ public class PackingByScans {
         }
         return checking.brandAt(to)
                 .flatMap(brand -> numbers.nextOf(brand, 1).stream().findFirst())
-                .map(number -> label(to, number))
+                .map(number -> label(to, UnitNumber.of(number)))
                 .orElseGet(() -> refused("line.no-numbers"));
     }
 

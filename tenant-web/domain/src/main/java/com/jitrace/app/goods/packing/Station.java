@@ -5,7 +5,7 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param closed the last cases and pallets, newest first
  */
 public record Station(
-        Setup setup, Awaited awaits, List<Code> items, LotDays days, List<Sscc> cases, List<Sscc> closed) {
+        Setup setup, Awaited awaits, List<Code> items, LotDays days, List<UnitNumber> cases, List<UnitNumber> closed) {
     static final int ITEMS_PER_CASE_MAX = 500;
     static final int CASES_PER_PALLET_MAX = 500;
 
@@ -65,7 +65,7 @@ public record Station(
         return Action.Release.of(setup.lot(), days);
     }
 
-    Station withCases(List<Sscc> now) {
+    Station withCases(List<UnitNumber> now) {
         return holding(items, now, closed);
     }
 
@@ -76,7 +76,7 @@ public record Station(
     }
 
     /** After the awaited unit was recorded with this number. */
-    Station labelled(Sscc number) {
+    Station labelled(UnitNumber number) {
         boolean ontoPallet = awaits == Awaited.CASE_LABEL && setup.casesPerPallet() > 0;
         return holding(
                 List.of(),
@@ -86,7 +86,7 @@ public record Station(
                         .toList());
     }
 
-    private Station holding(List<Code> newItems, List<Sscc> newCases, List<Sscc> newClosed) {
+    private Station holding(List<Code> newItems, List<UnitNumber> newCases, List<UnitNumber> newClosed) {
         Station open = new Station(
                 setup, Awaited.ITEM, newItems, newItems.isEmpty() ? LotDays.NONE : days, newCases, newClosed);
         boolean full = newItems.size() == setup.itemsPerCase()

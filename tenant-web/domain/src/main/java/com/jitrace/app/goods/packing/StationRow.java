@@ -3,7 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -41,8 +41,8 @@ record StationRow(Session session, String account) {
                                 LotDays.text(station.days().made()),
                                 LotDays.text(station.days().expires()),
                                 LotDays.text(station.days().bestBefore()),
-                                joined(station.cases(), Sscc::value),
-                                joined(station.closed(), Sscc::value),
+                                joined(station.cases(), UnitNumber::value),
+                                joined(station.closed(), UnitNumber::value),
                                 now))
                 .execute(session);
     }
@@ -62,8 +62,8 @@ record StationRow(Session session, String account) {
                 Station.Awaited.valueOf(row.getString("awaits")),
                 split(row.getString("items"), Code::new),
                 LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
-                split(row.getString("cases"), Sscc::new),
-                split(row.getString("closed"), Sscc::new));
+                split(row.getString("cases"), UnitNumber::new),
+                split(row.getString("closed"), UnitNumber::new));
     }
 
     private static <T> String joined(List<T> values, Function<T, String> text) {

@@ -94,7 +94,7 @@ class DetailsFactory {
         /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
         private Place place(PlaceInput where, Recording.Event event) {
             Place coarse = Place.of(where.region());
-            LocalDate day = TimeZones.day(event.at(), where.region());
+            LocalDate day = event.earlierDay().orElse(TimeZones.day(event.at(), where.region()));
             if (where.city().isEmpty() && (event.act() != Act.SELL || day.equals(TimeZones.day(event.at(), "")))) {
                 return coarse;
             }

@@ -18,6 +18,7 @@ import com.jitrace.chain.entry.Unpack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,8 +43,18 @@ public class Recording {
      *
      * @param at when it happened, milliseconds since 1970, UTC
      * @param document what its entries commit to: the values of packs, or the label of a new unit
+     * @param earlierDay of a sale that is older than an entry's time may be; its place commits to that day
      */
-    public record Event(Act act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {}
+    public record Event(
+            Act act,
+            Optional<PlaceInput> where,
+            long at,
+            Optional<CanonicalJson> document,
+            Optional<LocalDate> earlierDay) {
+        public Event(Act act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
+            this(act, where, at, document, Optional.empty());
+        }
+    }
 
     private final Outbox outbox;
     private final ExpectedGoodsReader reader;

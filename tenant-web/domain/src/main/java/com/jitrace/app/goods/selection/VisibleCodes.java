@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -55,7 +56,7 @@ public class VisibleCodes {
         return codeLookup.read(self, texts);
     }
 
-    /** The texts that only a look-up understands, in plain form: an adopted serial as its item's code, and a case's GTIN and serial as its unit's id. */
+    /** The texts that only a look-up understands, in plain form: an adopted serial as its item's code, and a case's own number, or its GTIN and serial, as its unit's id. */
     public Map<String, String> translate(OrganisationId self, Collection<String> texts) {
         Map<String, String> plain = new HashMap<>();
         Map<String, Code> codes = read(self, texts);
@@ -70,6 +71,8 @@ public class VisibleCodes {
                             || (text.length() > Code.LENGTH
                                     && codeLookup.issuer(code).isEmpty()))
                     && LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()) {
+                others.add(text);
+            } else if (code == null && UnitNumber.isOwn(text)) {
                 others.add(text);
             }
         }

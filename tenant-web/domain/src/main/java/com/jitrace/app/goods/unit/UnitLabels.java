@@ -40,10 +40,10 @@ public class UnitLabels {
         this.clock = clock;
     }
 
-    /** The number that a unit with this label has: its SSCC, or its GTIN and serial. */
+    /** The number that a unit with this label has: its SSCC, the brand's own number, or its GTIN and serial. */
     public static Optional<String> numberIn(String scanned) {
-        return Sscc.read(scanned)
-                .map(Sscc::value)
+        return UnitNumber.read(scanned)
+                .map(UnitNumber::value)
                 .or(() -> LabelText.printed(scanned)
                         .filter(PrintedSerial::hasGtin)
                         .map(PrintedSerial::name));
@@ -87,6 +87,15 @@ public class UnitLabels {
     /** The SSCC on a unit's label, if this organisation knows it. */
     public Optional<String> sscc(Session session, String unit) {
         return Optional.ofNullable(session.find(UnitLabel.class, unit)).map(UnitLabel::sscc);
+    }
+
+    /** The same for many units in one query; those without a known label are left out. */
+    public Map<String, String> numbers(Session session, Collection<String> units) {
+        Map<String, String> numbers = new HashMap<>();
+        Sql.of("SELECT unit_id, sscc FROM unit_label WHERE unit_id IN (?)", units)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(label -> numbers.put(label.getKey(), label.getValue()));
+        return numbers;
     }
 
     /** Whether a unit got this number within the year for which GS1 forbids to use it again. */

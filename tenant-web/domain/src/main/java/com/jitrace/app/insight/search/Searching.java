@@ -7,6 +7,7 @@ import com.jitrace.app.goods.despatch.DespatchNumbers;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.insight.stock.KnownNames;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -131,7 +132,7 @@ public class Searching {
         if (text.matches("[0-9a-fA-F]{32}")) {
             return List.of(new Hit(Hit.Kind.UNIT, text, text, "", true));
         }
-        return text.matches("[0-9]{4,18}|\\(01\\)[!-~]+")
+        return text.matches("[0-9]{4,18}|\\(01\\)[!-~]+") || UnitNumber.isOwn(text)
                 ? rows(
                         Hit.Kind.UNIT,
                         Sql.of(

@@ -18,6 +18,11 @@ public record ItemState(String status, Custody custody, String region, String un
      */
     public record Custody(String custodian, String addressee, String place) {
         public static final Custody NOBODYS = new Custody("", "", "");
+
+        /** The party that has the goods or is to receive them. */
+        public String holder() {
+            return addressee.isEmpty() ? custodian : addressee;
+        }
     }
 
     /** The state of items of which this organisation has seen no entry. */

@@ -10,21 +10,22 @@ import org.hibernate.Session;
  * @param period counted from 1
  * @param subject the product of a release, the receiver of a shipment or receipt, or the seller
  * @param country of a receipt or sale, or ""
- * @param byBrand whether the items were with the brand itself
+ * @param byBrand whether the items were with the brand itself, and not on their way to a partner
  * @param items less the shipments and sales that were taken back
  */
 public record MovedItems(int period, String act, String subject, String country, boolean byBrand, long items) {
     private static final String QUERY = """
             SELECT INTERVAL(block_time, ?), kind, CASE kind WHEN 'release' THEN product_id WHEN 'sell' THEN holder ELSE receiver END,
-              IF(kind IN ('receive', 'sell'), place, ''), holder = brand, SUM(items)
-            FROM (SELECT e.block_time, b.product_id, b.brand, e.prior_custodian AS holder,
+              IF(kind IN ('receive', 'sell'), place, ''), holder = brand AND NOT again, SUM(items)
+            FROM (SELECT e.block_time, b.product_id, b.brand, e.act = 'ship' AND e.prior_addressee <> '' AS again,
+                    IF(e.act = 'sell' AND e.author = b.brand, SELLER, e.prior_custodian) AS holder,
                 CASE WHEN e.act <> 'correct' THEN e.act WHEN e.prior_addressee <> '' THEN 'ship' WHEN e.prior_status = 'sold' THEN 'sell' END AS kind,
                 IF(e.act = 'ship', e.to_party, e.prior_addressee) AS receiver,
                 IF(e.act = 'correct', LEFT(e.prior_region, 2), e.country) AS place,
                 IF(e.act = 'correct', -1, 1) * (e.last_index - e.first_index + 1) AS items
               FROM rm_event e JOIN rm_batch b ON b.ref = e.ref
               WHERE e.leaf_index >= ? AND e.block_time < ? AND e.act IN ('release', 'ship', 'receive', 'sell', 'correct')) moved
-            WHERE kind IN ('release', 'sell') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""";
+            WHERE kind IN ('release', 'sell') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""".replace("SELLER", ReportedSteps.SELLER);
 
     /** @param bounds the start of each period and the end of the last, in milliseconds since 1970 */
     public static List<MovedItems> between(Session session, List<Long> bounds) {

@@ -8,6 +8,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
+import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Where an item came from and went: its origin, its stops and their map. */
@@ -83,20 +85,36 @@ public final class JourneySection {
     public List<Stop> journey() {
         List<Verdict.Step> steps = verdict.journey();
         List<Stop> stops = new ArrayList<>();
-        for (int i = 0; i < steps.size(); i++) {
+        ReportedSteps reported = new ReportedSteps(verdict.events());
+        for (int i : shown()) {
             Verdict.Step step = steps.get(i);
+            boolean forPartner = !reported.partner(i).isEmpty();
+            boolean cameBack = forPartner
+                    && Set.of("receive", "pack").contains(step.event().act());
             stops.add(new Stop(
                     Optional.ofNullable(stepLabels.get(step.event().doc()))
                             .map(label -> step.event().act().equals("observe")
                                     ? label
                                     : text.say("packs.labelled", wording.act(step), label))
-                            .orElse(wording.act(step)),
+                            .orElse(cameBack ? text.say("journey.back-at-brand") : wording.act(step)),
                     wording.day(step.day()),
                     Regions.withCity(step.city(), step.event().region(), text.language()),
                     wording.author(step),
-                    remark(steps, i).map(text::say).orElse("")));
+                    remark(steps, i)
+                            .or(() -> Optional.of("journey.reported").filter(key -> forPartner && !cameBack))
+                            .map(text::say)
+                            .orElse("")));
         }
         return stops;
+    }
+
+    /** The indices of the steps that are stops. */
+    private List<Integer> shown() {
+        ReportedSteps reported = new ReportedSteps(verdict.events());
+        return IntStream.range(0, verdict.journey().size())
+                .filter(at -> !reported.isMeans(at))
+                .boxed()
+                .toList();
     }
 
     /** Whether the journey has places for a map. */
@@ -108,7 +126,8 @@ public final class JourneySection {
     /** The map, if it was requested and has points. */
     public List<JourneyMap> map() {
         return asked.map()
-                ? Stream.of(JourneyMap.of(verdict.journey(), furtherPlaces()))
+                ? Stream.of(JourneyMap.of(
+                                shown().stream().map(verdict.journey()::get).toList(), furtherPlaces()))
                         .filter(map -> !map.points().isEmpty())
                         .toList()
                 : List.of();

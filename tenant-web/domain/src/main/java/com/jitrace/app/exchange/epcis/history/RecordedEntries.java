@@ -8,6 +8,7 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
@@ -297,6 +298,7 @@ record RecordedEntries(Session session, Set<String> own, Set<String> captured) {
     private String unit(String id) {
         return Sql.of("SELECT sscc FROM unit_label WHERE unit_id = ?", id)
                 .first(session, row -> row.getString(1))
+                .filter(number -> !UnitNumber.isOwn(number))
                 .map(number -> LabelText.printed(number)
                         .filter(PrintedSerial::hasGtin)
                         .map(serial -> serial.uri(Epc.HOST))

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param expires the day on which a released lot expires, or ""
  * @param values of packs' fields, by {@code pack.attribute}
  * @param lenient whether a refusal lets it wait for a person
+ * @param forPartner see {@link Action#forPartner}
  */
 public record EventStep(
         int place,
@@ -46,7 +47,8 @@ public record EventStep(
         DespatchAdvice advice,
         String expires,
         Map<String, String> values,
-        boolean lenient) {
+        boolean lenient,
+        boolean forPartner) {
     /** Begins the submissions among which a correction takes back only its own goods. */
     static final String AMONG = "among ";
 
@@ -64,6 +66,7 @@ public record EventStep(
                 .add("at", at)
                 .add("order", String.join("\n", advice.orders()))
                 .add("lenient", lenient)
+                .add("forPartner", forPartner)
                 .add("despatch", advice.despatch())
                 .add("expires", expires)
                 .add("values", named)
@@ -86,7 +89,8 @@ public record EventStep(
                 DespatchAdvice.ofOrders(json.getString("order").lines().toList(), json.getString("despatch")),
                 json.getString("expires"),
                 values.keySet().stream().collect(Collectors.toMap(name -> name, values::getString)),
-                json.getBoolean("lenient", false));
+                json.getBoolean("lenient", false),
+                json.getBoolean("forPartner", false));
     }
 
     Action action() {
@@ -100,10 +104,10 @@ public record EventStep(
                                         .map(WrittenTime::day)
                                         .findFirst(),
                                 Optional.empty()));
-            case SHIP -> new Action.Ship(other, advice);
-            case RECEIVE -> new Action.Receive();
+            case SHIP -> new Action.Ship(other, advice, forPartner);
+            case RECEIVE -> new Action.Receive(forPartner);
             case CANCEL -> new Action.Cancel();
-            case SELL -> new Action.Sell();
+            case SELL -> new Action.Sell(forPartner);
             case RETURN -> new Action.Return();
             case PACK -> Action.Pack.into(other);
             case UNPACK -> new Action.Unpack(other);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param states of items, as their brand's record has them before the document
  * @param makers of the sender's own products
  * @param outsideCustomers their GLNs
+ * @param isSilent whether a partner of the sender records nothing
  */
 record MappingContext(
         OrganisationId self,
@@ -28,9 +30,12 @@ record MappingContext(
         Function<IssuedItem, ItemState> states,
         Makers makers,
         Set<String> outsideCustomers,
-        BiPredicate<OrganisationId, String> mayShip) {
+        BiPredicate<OrganisationId, String> mayShip,
+        Predicate<String> isSilent) {
     private static final Set<Act> ACTS_OF_MAKERS =
             Set.of(Act.RELEASE, Act.PACK, Act.UNPACK, Act.SHIP, Act.CANCEL, Act.DESTROY, Act.CORRECT);
+
+    private static final Set<Act> ACTS_FOR_PARTNERS = Set.of(Act.SHIP, Act.RECEIVE, Act.RETURN, Act.SELL);
 
     long now() {
         return makers.now();
@@ -47,9 +52,26 @@ record MappingContext(
      * @param item any of its goods, if one is known
      */
     boolean isOfAnotherParty(EpcisEvent event, Act kind, Optional<IssuedItem> item) {
-        return item.map(one -> Set.of(one.brand())).orElseGet(directory::brands).stream()
-                .anyMatch(brand -> directory.isOfAnotherParty(event, brand)
-                        && !(brand.equals(self) && ACTS_OF_MAKERS.contains(kind) && isOfPacker(event, item)));
+        return item.filter(one -> isForPartner(event, kind, one)).isEmpty()
+                && item.map(one -> Set.of(one.brand())).orElseGet(directory::brands).stream()
+                        .anyMatch(brand -> directory.isOfAnotherParty(event, brand)
+                                && !(brand.equals(self) && ACTS_OF_MAKERS.contains(kind) && isOfPacker(event, item)));
+    }
+
+    /** Whether the brand names as the source a partner that records nothing, and has the item or was sent it. */
+    boolean isForPartner(EpcisEvent event, Act kind, IssuedItem item) {
+        if (!item.brand().equals(self) || !ACTS_FOR_PARTNERS.contains(kind)) {
+            return false;
+        }
+        return directory.source(event, self).stream()
+                .anyMatch(party -> !party.equals(directory.ownParty(self))
+                        && isSilent.test(party)
+                        && isWith(states.apply(item), party));
+    }
+
+    private static boolean isWith(ItemState state, String party) {
+        return state.status().equals(ItemState.RELEASED)
+                && state.custody().holder().equals(party);
     }
 
     private boolean isOfPacker(EpcisEvent event, Optional<IssuedItem> item) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
+import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -10,6 +11,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -44,6 +46,7 @@ class MappingContexts {
                         .flatMap(brand -> organisations.find(brand).stream())
                         .toList());
         Map<String, Boolean> routes = new HashMap<>();
+        Map<String, Boolean> silent = new HashMap<>();
         return new MappingContext(
                 self,
                 plan,
@@ -58,6 +61,11 @@ class MappingContexts {
                                 organisations
                                         .findParty(self, brand, PartyScope.NOT_DECLINED)
                                         .orElseThrow(),
-                                to)));
+                                to)),
+                party -> silent.computeIfAbsent(
+                        party,
+                        one -> !databases
+                                .read(self, Arrivals.silentAmong(List.of(one))::texts)
+                                .isEmpty()));
     }
 }

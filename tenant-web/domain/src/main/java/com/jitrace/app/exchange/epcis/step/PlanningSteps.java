@@ -157,6 +157,7 @@ public class PlanningSteps {
                         DespatchAdvice.NONE,
                         "",
                         Map.of(),
-                        true));
+                        true,
+                        false));
     }
 }

@@ -56,7 +56,11 @@ final class StepBuilder {
             case RELEASE -> plan(kind, named, event.masterData("lotNumber"));
             case OBSERVE -> plan(kind, named, event.packStep());
             case RECEIVE -> plan(kind, named, "");
-            case RETURN -> plan(isSold() ? Act.RETURN : Act.RECEIVE, named, "");
+            case RETURN ->
+                plan(
+                        !context.isForPartner(event, Act.RECEIVE, first) && isSold() ? Act.RETURN : Act.RECEIVE,
+                        named,
+                        "");
             default -> plan(kind, named, other);
         }
     }
@@ -154,7 +158,8 @@ final class StepBuilder {
                         : DespatchAdvice.NONE,
                 kind == Act.RELEASE ? event.masterData("itemExpirationDate") : "",
                 event.declaresError() || (kind == Act.PACK && mapping.isLenient()) ? Map.of() : event.packValues(),
-                mapping.isLenient());
+                mapping.isLenient(),
+                context.isForPartner(event, kind, first));
     }
 
     /** CBV's URN for a transaction ends with the number that people know. */
@@ -172,6 +177,7 @@ final class StepBuilder {
         if (step.at() > now + AHEAD_MILLIS_MAX) {
             return because("epcis.time", "The eventTime is in the future. Check the clock and its zone.");
         } else if (kind == Act.SELL
+                && !step.forPartner()
                 && mapping.rest().isEmpty()
                 && !event.word("bizStep").equals("shipping")
                 && !EventTime.isRecent(Math.min(step.at(), now), now)) {

@@ -123,8 +123,17 @@ final class TradeDirectory {
 
     /** The possessing party, else the owning party, else the party at the location; several if their sites share a GLN. */
     Set<String> destination(EpcisEvent event, OrganisationId brand) {
+        return parties(event, "destination", brand);
+    }
+
+    /** The same among its sources. */
+    Set<String> source(EpcisEvent event, OrganisationId brand) {
+        return parties(event, "source", brand);
+    }
+
+    private Set<String> parties(EpcisEvent event, String list, OrganisationId brand) {
         return Stream.of("possessing_party", "owning_party", "location")
-                .flatMap(type -> event.typed("destination", type).stream())
+                .flatMap(type -> event.typed(list, type).stream())
                 .map(uri -> parties(uri, brand))
                 .filter(parties -> !parties.isEmpty())
                 .findFirst()

@@ -15,5 +15,6 @@ public sealed interface MovementCommand
                 CorrectGoods,
                 CorrectRecord,
                 TransferGoods,
+                ForPartner,
                 NameLot,
                 RecordStep {}

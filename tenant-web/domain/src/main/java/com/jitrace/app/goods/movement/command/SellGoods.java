@@ -1,7 +1,10 @@
 package com.jitrace.app.goods.movement.command;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.Optional;
 
 /**
@@ -12,5 +15,21 @@ import java.util.Optional;
 public record SellGoods(Selection goods, PlaceInput where, Optional<Long> at) implements MovementCommand {
     public SellGoods(Selection goods, PlaceInput where) {
         this(goods, where, Optional.empty());
+    }
+
+    /** A sale of which only the day at its place is known, or not even that. */
+    public static SellGoods on(Optional<LocalDate> day, Selection goods, PlaceInput where, long now) {
+        return new SellGoods(
+                goods,
+                where,
+                day.filter(one -> !one.equals(TimeZones.day(now, where.region())))
+                        .map(one -> noon(one, where)));
+    }
+
+    private static long noon(LocalDate day, PlaceInput where) {
+        return day.atTime(LocalTime.NOON)
+                .atZone(TimeZones.of(where.region()))
+                .toInstant()
+                .toEpochMilli();
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement.step;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.chain.entry.Act;
 import java.util.Optional;
 
@@ -29,6 +29,14 @@ public sealed interface Action {
     }
 
     /**
+     * Whether a brand records it for a partner that records nothing, and has the goods or was sent them. A shipment then hands them on to another
+     * partner, and a receipt takes them back.
+     */
+    default boolean forPartner() {
+        return false;
+    }
+
+    /**
      * @param lot its printed label
      * @param days as the door has read them. The lot gets those that it lacks, and the step is refused if it has another expiry.
      */
@@ -44,7 +52,7 @@ public sealed interface Action {
      * @param label the number that it gets
      * @param wholeCases whether all items of a case stand for the case; otherwise packed items are refused
      */
-    record Pack(String unit, Target target, Optional<Sscc> label, boolean wholeCases) implements Action {
+    record Pack(String unit, Target target, Optional<UnitNumber> label, boolean wholeCases) implements Action {
 
         public enum Target {
             KNOWN,
@@ -63,18 +71,31 @@ public sealed interface Action {
     record Unpack(String unit) implements Action {}
 
     /** @param to the addressee's party */
-    record Ship(String to, DespatchAdvice advice, ShipGoods.PartialCase partialCase) implements Action {
+    record Ship(String to, DespatchAdvice advice, ShipGoods.PartialCase partialCase, boolean forPartner)
+            implements Action {
         public Ship(String to, DespatchAdvice advice) {
-            this(to, advice, ShipGoods.PartialCase.PIECES);
+            this(to, advice, false);
+        }
+
+        public Ship(String to, DespatchAdvice advice, boolean forPartner) {
+            this(to, advice, ShipGoods.PartialCase.PIECES, forPartner);
         }
     }
 
     /** To another site of the same organisation, which is the step's place. */
     record Transfer() implements Action {}
 
-    record Receive() implements Action {}
+    record Receive(boolean forPartner) implements Action {
+        public Receive() {
+            this(false);
+        }
+    }
 
-    record Sell() implements Action {}
+    record Sell(boolean forPartner) implements Action {
+        public Sell() {
+            this(false);
+        }
+    }
 
     /**
      * What the engine makes of a shipment to a manufacturer that takes the goods under their maker's codes.

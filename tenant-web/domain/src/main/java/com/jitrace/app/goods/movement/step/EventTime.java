@@ -2,12 +2,15 @@ package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.table.CellFormat;
 import com.jitrace.app.text.WrittenTime;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** When a movement may have happened. */
 public final class EventTime {
+    private static final Duration REPORTED_SALE_AGE_MAX = Duration.ofDays(20 * 365);
+
     /** An hour less than the validators allow, for the way to them. */
     private static final long AGE_MILLIS_MAX = com.jitrace.chain.entry.Limits.EVENT_AGE_MILLIS_MAX - 3_600_000L;
 
@@ -26,5 +29,10 @@ public final class EventTime {
                 .stream()
                 .map(time -> time.millis(zone, now))
                 .toList();
+    }
+
+    /** The same for any step. Partners report their sales late, and a workshop sees an item years after its sale. */
+    public static boolean fits(long at, long now, boolean reportedSale) {
+        return reportedSale ? at <= now && now - at <= REPORTED_SALE_AGE_MAX.toMillis() : isRecent(at, now);
     }
 }

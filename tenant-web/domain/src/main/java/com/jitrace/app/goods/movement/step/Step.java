@@ -42,6 +42,11 @@ public record Step(
         return action.act();
     }
 
+    /** Whether it is a sale that a partner has reported, which may have been long ago. */
+    public boolean isReportedSale() {
+        return action instanceof Action.Sell(boolean forPartner) && forPartner;
+    }
+
     /** Sorts packings that came in any order so that each unit is filled before it is packed. Other steps keep their order. */
     public static List<Step> innermostFirst(List<Step> steps) {
         Map<String, Integer> depths = new HashMap<>();

@@ -15,7 +15,11 @@ public enum TableAct {
     RELEASE(Act.RELEASE),
     PACK(Act.PACK),
     /** Business steps of industry packs; each row names its own. */
-    STEP(Act.OBSERVE);
+    STEP(Act.OBSERVE),
+    /** These three are {@linkplain Action#forPartner for a partner} that records nothing. */
+    PARTNER_RETURN(Act.RECEIVE),
+    PARTNER_TRANSFER(Act.SHIP),
+    PARTNER_SALE(Act.SELL);
 
     private final Act act;
 
@@ -29,7 +33,11 @@ public enum TableAct {
 
     /** As REST and routes write it. */
     public String written() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public boolean isForPartner() {
+        return this == PARTNER_RETURN || this == PARTNER_TRANSFER || this == PARTNER_SALE;
     }
 
     public static List<String> allWritten() {

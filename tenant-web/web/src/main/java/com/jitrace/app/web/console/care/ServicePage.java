@@ -32,7 +32,12 @@ public class ServicePage {
             ReadingServiceBooks.ItemCare care,
             String product,
             String warning,
-            String warranty) {}
+            String warranty) {
+        public boolean lacksSale() {
+            Verdict verdict = book.item().verdict();
+            return verdict.comparison().shipped() && verdict.recall().isEmpty();
+        }
+    }
 
     private final WritingServiceBooks writing;
     private final ReadingServiceBooks reading;

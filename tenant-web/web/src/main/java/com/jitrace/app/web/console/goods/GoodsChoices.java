@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
+import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.packing.NumberingUnits;
 import com.jitrace.app.goods.recording.LastPlaces;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -10,6 +11,7 @@ import com.jitrace.app.web.console.layout.HomePage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,9 +28,17 @@ public class GoodsChoices {
     private final LastPlaces places;
     private final HomePage home;
     private final CurrentUser user;
+    private final Clock clock;
 
     @Inject
-    GoodsChoices(Partners partners, NumberingUnits numbering, LastPlaces places, HomePage home, CurrentUser user) {
+    GoodsChoices(
+            Partners partners,
+            NumberingUnits numbering,
+            LastPlaces places,
+            HomePage home,
+            CurrentUser user,
+            Clock clock) {
+        this.clock = clock;
         this.partners = partners;
         this.numbering = numbering;
         this.places = places;
@@ -46,7 +56,29 @@ public class GoodsChoices {
 
     /** The same for scanned codes. */
     public List<String> acts() {
-        return Stream.concat(rowActs().stream(), Stream.of("unpack", "return")).toList();
+        Stream<String> forPartners = partnerActs()
+                .map(TableAct::written)
+                .filter(act -> home.isBrand() && rowActs().contains("ship"));
+        return Stream.of(rowActs().stream(), Stream.of("unpack", "return"), forPartners)
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    /** The act for a partner that takes the same values of packs as this one, or "". */
+    public String forPartner(String act) {
+        return partnerActs()
+                .filter(one -> one.act().written().equals(act))
+                .map(TableAct::written)
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Stream<TableAct> partnerActs() {
+        return Stream.of(TableAct.values()).filter(TableAct::isForPartner);
+    }
+
+    long now() {
+        return clock.millis();
     }
 
     /** The addressees to which this organisation can ship, by name. */

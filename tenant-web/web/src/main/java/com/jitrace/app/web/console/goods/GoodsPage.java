@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
@@ -38,6 +39,7 @@ public class GoodsPage {
     private final PlaceForm place = new PlaceForm();
     private final AdviceForm numbers = new AdviceForm();
     private String expires = "";
+    private String soldOn = "";
     private String to = "";
     private String unit = "";
     private String sscc = "";
@@ -73,13 +75,16 @@ public class GoodsPage {
 
     /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
     public @Nullable String record() {
-        place.where().ifPresent(choices::keepPlace);
+        place.where().filter(own -> !here.text("act").equals("partner-sale")).ifPresent(choices::keepPlace);
         return switch (here.text("act")) {
             case "release" -> release();
             case "ship" -> ship(ShipGoods.PartialCase.ASK);
             case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
             case "sell" -> sell();
             case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
+            case "partner-return" -> submit("receive", where -> new ForPartner(new ReceiveGoods(contents(), where)));
+            case "partner-transfer" -> ship(ShipGoods.PartialCase.ASK);
+            case "partner-sale" -> sell();
             case "pack" -> submit("pack", this::packing);
             case "unpack" -> unpack();
             default -> shell.refuse(shell.say("rows.no-act"));
@@ -114,13 +119,27 @@ public class GoodsPage {
     private @Nullable String ship(ShipGoods.PartialCase partialCase) {
         return to.isEmpty()
                 ? shell.refuseAt("to", shell.say("goods.no-addressee"))
-                : submit("ship", where -> new ShipGoods(contents(), to, where, partialCase).with(numbers.advice()));
+                : submit("ship", where -> shipment(where, partialCase));
+    }
+
+    /** The place of the person who records a transfer is not that of the goods. */
+    private MovementCommand shipment(Optional<PlaceInput> where, ShipGoods.PartialCase partialCase) {
+        boolean transfer = here.text("act").equals("partner-transfer");
+        ShipGoods shipment =
+                new ShipGoods(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
+        return transfer ? new ForPartner(shipment) : shipment;
     }
 
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
                 ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
-                : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
+                : submit("sell", where -> sale(where.orElseThrow()));
+    }
+
+    private MovementCommand sale(PlaceInput where) {
+        return here.text("act").equals("partner-sale")
+                ? new ForPartner(SellGoods.on(named(soldOn).map(LocalDate::parse), contents(), where, choices.now()))
+                : new SellGoods(contents(), where);
     }
 
     /** Packs the named goods into a new unit, or into the named one. */
@@ -199,6 +218,14 @@ public class GoodsPage {
 
     public AdviceForm getNumbers() {
         return numbers;
+    }
+
+    public String getSoldOn() {
+        return soldOn;
+    }
+
+    public void setSoldOn(String soldOn) {
+        this.soldOn = soldOn;
     }
 
     public String getExpires() {

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -77,7 +76,7 @@ public class MovementOutcome {
     }
 
     private String sentence(Refusal refusal, BlockedGoods blocked) {
-        String other = blocked.why() == BlockReason.UNDER_WAY ? phrases.party(blocked.other()) : blocked.other();
+        String other = blocked.why().namesParty() ? phrases.party(blocked.other()) : blocked.other();
         return refusal.sentence(
                 shell.text(), name(blocked.goods()), blocked.goods().count(), other);
     }

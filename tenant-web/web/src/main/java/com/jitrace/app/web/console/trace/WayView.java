@@ -4,6 +4,7 @@ import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.supply.trace.ReadingObservations;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.insight.TraceNames;
@@ -52,6 +53,13 @@ public class WayView {
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
     private String movement(List<ItemEvent> way, int index) {
         ItemEvent step = way.get(index);
+        String partner = new ReportedSteps(way).partner(index);
+        if (!partner.isEmpty() && !step.act().equals("pack") && step.sender().equals(step.author())) {
+            return shell.say("way.for-partner." + step.act(), names.party(partner));
+        }
+        if (step.isToItself() && !step.prior().addressee().isEmpty()) {
+            return shell.say("way.reclaimed", names.party(step.prior().addressee()));
+        }
         if (step.isToItself()) {
             return shell.say(
                     way.subList(0, index).stream().anyMatch(step::followsReceipt)

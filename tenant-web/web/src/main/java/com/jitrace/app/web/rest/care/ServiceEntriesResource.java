@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.care;
 
 import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.consumer.service.ServiceEntry;
+import com.jitrace.app.consumer.service.WorkshopSaleService;
 import com.jitrace.app.consumer.service.WritingServiceBooks;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Allowed;
@@ -9,6 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.PartSwap;
 import com.jitrace.app.supply.assembly.SwappingParts;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,6 +21,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -39,6 +42,16 @@ public class ServiceEntriesResource {
 
     public record ServiceWithdrawal(String code, String id) {}
 
+    public record WorkshopSale(
+            String code,
+
+            @Schema(description = "When the customer bought it, like 2026-12-24")
+            String day,
+
+            Optional<String> region,
+            Optional<String> city)
+            implements PlaceFields {}
+
     public record PartReplacement(
             @Schema(description = "Of the sold item") String code, String oldPart, String newPart) {}
 
@@ -52,6 +65,9 @@ public class ServiceEntriesResource {
     @Inject
     private WritingServiceBooks books;
 
+    @Inject
+    private WorkshopSaleService sales;
+
     @POST
     @Consumes("application/json")
     @Operation(
@@ -60,6 +76,21 @@ public class ServiceEntriesResource {
             description = "The same entry again changes nothing.")
     public void write(ServiceEntryRequest request) {
         CareAnswers.requireDone(books.write(request.code(), request.kind(), day(request.day()), request.words()));
+    }
+
+    @POST
+    @Path("sales")
+    @Consumes("application/json")
+    @Operation(
+            operationId = "reportWorkshopSale",
+            summary = "Report the sale of an item in the workshop",
+            description = "Only for an item whose dealer records nothing.")
+    public void reportSale(WorkshopSale request) {
+        CareAnswers.requireDone(sales.report(
+                request.code(),
+                request.where()
+                        .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH.")),
+                day(request.day())));
     }
 
     @POST

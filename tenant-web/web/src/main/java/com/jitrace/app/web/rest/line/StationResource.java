@@ -5,7 +5,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.packing.PackingByScans;
 import com.jitrace.app.goods.packing.Station;
 import com.jitrace.app.goods.recording.LastPlaces;
-import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -91,8 +91,8 @@ public class StationResource {
                 station.setup().itemsPerCase(),
                 station.setup().casesPerPallet(),
                 packing.labels(station),
-                station.cases().stream().map(Sscc::value).toList(),
-                station.closed().stream().map(Sscc::value).toList());
+                station.cases().stream().map(UnitNumber::value).toList(),
+                station.closed().stream().map(UnitNumber::value).toList());
     }
 
     @POST

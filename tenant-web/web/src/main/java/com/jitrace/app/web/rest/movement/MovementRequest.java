@@ -110,6 +110,24 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlt
             Optional<Map<String, String>> attributes)
             implements MovementRequest, PackValues {}
 
+    record PartnerSaleRequest(
+            Optional<List<String>> codes,
+            Optional<String> unit,
+            Optional<String> batch,
+            Optional<Integer> first,
+            Optional<Integer> last,
+            Optional<String> region,
+            Optional<String> city,
+
+            @Schema(
+                    oneOf = {Long.class, String.class},
+                    implementation = Object.class,
+                    description = "When it was sold, also long ago: milliseconds since 1970, or ISO 8601")
+            Optional<JsonValue> at,
+
+            Optional<Map<String, String>> attributes)
+            implements MovementRequest, PackValues {}
+
     record TransferRequest(
             Optional<List<String>> codes,
             Optional<String> unit,
@@ -160,7 +178,7 @@ public sealed interface MovementRequest extends GoodsFields, PlaceFields, HasAlt
             @Schema(description = "An existing unit; without it a new one is made")
             Optional<String> into,
 
-            @Schema(description = "The SSCC on the new unit's label")
+            @Schema(description = "The SSCC on the new unit's label, or the brand's own number")
             Optional<String> sscc)
             implements MovementRequest {}
 

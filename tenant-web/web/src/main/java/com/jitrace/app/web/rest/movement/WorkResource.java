@@ -36,7 +36,10 @@ public class WorkResource {
             Optional<List<StepsResource.OfferedStepAnswer>> steps,
 
             @Schema(description = "Present if the caller may record shop visits")
-            Optional<Boolean> visits) {}
+            Optional<Boolean> visits,
+
+            @Schema(description = "Present if the caller may record steps for partners that record nothing")
+            Optional<Boolean> forPartners) {}
 
     public record Receiver(String party, String name) {}
 
@@ -53,6 +56,8 @@ public class WorkResource {
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
     public Workplace read(@BeanParam AnswerLanguage language) {
         SignedIn who = user.required();
+        Optional<Boolean> ofBrand =
+                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         return new Workplace(
                 who.accountId(),
                 who.displayName(),
@@ -61,6 +66,7 @@ public class WorkResource {
                         .map(one -> new Receiver(one.party(), one.name()))
                         .toList(),
                 Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())),
-                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)));
+                ofBrand,
+                ofBrand);
     }
 }

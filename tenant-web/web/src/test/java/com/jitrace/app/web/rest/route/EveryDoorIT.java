@@ -98,10 +98,10 @@ class EveryDoorIT {
     private static final class Story {
         private final Batch bikes;
         private final int number;
-        private final Deque<Kind> ahead = new ArrayDeque<>(List.of(Kind.values()));
+        private final Deque<Kind> ahead = new ArrayDeque<>(Kind.OF_A_LIFE);
         private final List<Kind> told = new ArrayList<>();
         private final Map<Door, Supplier<String>> answers = new EnumMap<>(Door.class);
-        private int detoursLeft = ROUNDS - Kind.values().length;
+        private int detoursLeft = ROUNDS - Kind.OF_A_LIFE.size();
 
         Story(Batch bikes, int number) {
             this.bikes = bikes;
@@ -168,6 +168,48 @@ class EveryDoorIT {
                     WHERE e.ref = ? AND ? BETWEEN e.first_index AND e.last_index ORDER BY e.leaf_index""", bikes.ref(), firstItem(door));
             return APPLICATION.the(Databases.class).of(BRAND.organisation.id(), events::texts);
         }
+    }
+
+    @Test
+    void stepsForDealersThatRecordNothingEndTheSame() {
+        String first = silentDealer("First dealer");
+        String second = silentDealer("Second dealer");
+        Map<Door, List<String>> acts = new EnumMap<>(Door.class);
+        for (Door door : Door.values()) {
+            Batch lamps = BRAND.released(BRAND.product("Lamp"), 3);
+            String box = Sscc.withCheck("3401234588%07d".formatted(acts.size())).value();
+            String pallet =
+                    Sscc.withCheck("3401234599%07d".formatted(acts.size())).value();
+            BRAND.admin.record("packings", lamps.items(0, 1).and("sscc", box));
+            BRAND.admin.record("packings", Body.codes(box, lamps.code(2)).and("sscc", pallet));
+            BRAND.admin.record("shipments", Body.codes(pallet).and("to", first));
+            for (StoryStep step : List.of(
+                    new StoryStep(Kind.PARTNER_TRANSFER, lamps, List.of(box), second, Map.of(), first),
+                    new StoryStep(Kind.PARTNER_SALE, lamps, List.of(lamps.code(0)), "", Map.of(), second),
+                    new StoryStep(Kind.PARTNER_RETURN, lamps, List.of(box), "", Map.of(), second),
+                    new StoryStep(Kind.PARTNER_RETURN, lamps, List.of(lamps.code(2)), "", Map.of(), first))) {
+                assertThat(settled(DOORS.send(door, BRAND.admin, step)))
+                        .as("%s: %s", door, step.kind())
+                        .isEqualTo("recorded []");
+            }
+            acts.put(
+                    door,
+                    IntStream.range(0, 3)
+                            .mapToObj(item -> String.join(" ", lamps.acts(item)))
+                            .toList());
+        }
+        assertThat(Set.copyOf(acts.values()))
+                .containsExactly(List.of(
+                        "release pack pack ship ship receive pack ship ship receive sell",
+                        "release pack pack ship ship receive pack ship ship receive",
+                        "release pack ship ship receive"));
+    }
+
+    private static String silentDealer(String name) {
+        Reply admitted = BRAND.admin.post(
+                "tiers", Body.of("name", name).and("preset", "DISTRIBUTOR").and("places", List.of("DE")));
+        BRAND.admin.certified(admitted.expect(202));
+        return admitted.object().getString("party");
     }
 
     @Test

@@ -17,10 +17,14 @@ import java.util.stream.Collectors;
  *
  * @param labels codes of the batch, or the SSCC of a case
  * @param other the lot, the case, the addressee, the pack's step, or ""
+ * @param source the partner for which the brand records it, or ""
  */
-record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values) {
-
+record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values, String source) {
     private static final String REGION = "DE-HH";
+
+    StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<String, String> values) {
+        this(kind, batch, labels, other, values, "");
+    }
 
     /** In the order of an ordinary life. */
     enum Kind {
@@ -30,7 +34,12 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
         RECEIVE("receipts", "", "receiving"),
         STEP("steps", "step", ""),
         SELL("sales", "", "retail_selling"),
-        RETURN("returns", "", "receiving");
+        RETURN("returns", "", "receiving"),
+        PARTNER_TRANSFER("partner-transfers", "to", "shipping"),
+        PARTNER_RETURN("partner-returns", "", "receiving"),
+        PARTNER_SALE("partner-sales", "", "retail_selling");
+
+        static final List<Kind> OF_A_LIFE = List.of(RELEASE, PACK, SHIP, RECEIVE, STEP, SELL, RETURN);
 
         final String resource;
         private final String field;
@@ -43,7 +52,7 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
         }
 
         String act() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
@@ -76,17 +85,22 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
                 .and("bizStep", kind.bizStep)
                 .and("readPoint", Body.of("id", EpcisEvent.REGION_URN + REGION))
                 .and(kind == Kind.PACK ? "childEPCs" : "epcList", epcs);
+        if (!source.isEmpty()) {
+            event = event.and(
+                    "sourceList",
+                    List.of(Body.of("type", "owning_party").and("source", EpcisEvent.PARTY_URN + source)));
+        }
         return switch (kind) {
             case RELEASE -> event.and("action", "ADD").and("ilmd", Body.of("cbvmda:lotNumber", other));
             case PACK ->
                 event.and("type", "AggregationEvent").and("action", "ADD").and("parentID", Epc.HOST + "/00/" + other);
-            case SHIP ->
+            case SHIP, PARTNER_TRANSFER ->
                 event.and(
                         "destinationList",
                         List.of(Body.of("type", "owning_party").and("destination", EpcisEvent.PARTY_URN + other)));
             case STEP -> event.and("bizStep", "urn:jitrace:step:" + other);
             case RETURN -> event.and("disposition", "returned");
-            case RECEIVE, SELL -> event;
+            case RECEIVE, SELL, PARTNER_RETURN, PARTNER_SALE -> event;
         };
     }
 

@@ -1,0 +1,72 @@
+package com.jitrace.app.consumer.service;
+
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.movement.ReportedSaleService;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/** Lets a workshop report the sale of an item whose dealer has recorded nothing, so that its warranty begins and its service book opens. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+public class WorkshopSaleService {
+    private final UnitOfWork unitOfWork;
+    private final WritingServiceBooks books;
+    private final ReportedSaleService sales;
+    private final Events events;
+
+    @Inject
+    WorkshopSaleService(UnitOfWork unitOfWork, WritingServiceBooks books, ReportedSaleService sales, Events events) {
+        this.unitOfWork = unitOfWork;
+        this.books = books;
+        this.sales = sales;
+        this.events = events;
+    }
+
+    /** Takes the place and the day from the customer. A workshop is not told who has the item according to the record. */
+    public Optional<CareRefusal> report(String scanned, PlaceInput where, LocalDate day) {
+        Optional<OwnableItem> found = books.open(scanned).map(WritingServiceBooks.OpenBook::item);
+        if (found.isEmpty()) {
+            return Optional.of(CareRefusal.NOT_A_WORKSHOP);
+        }
+        OwnableItem item = found.get();
+        if (item.verdict().sale().isPresent()) {
+            return Optional.of(CareRefusal.SOLD_ALREADY);
+        } else if (item.checked().way().mark().isLoss()) {
+            return Optional.of(CareRefusal.STOLEN);
+        } else if (!isPossible(day, item, where)) {
+            return Optional.of(CareRefusal.SALE_DAY);
+        }
+        String number = item.issued().ref() + " #" + (item.issued().index() + 1);
+        Recorded recorded = sales.record(
+                item.issued(),
+                where,
+                day,
+                sent -> events.publish(new WorkshopSaleReported(
+                        sent.outboxIds().getFirst(), number, unitOfWork.user().organisationName())));
+        return recorded instanceof Recorded.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
+    }
+
+    private static boolean isPossible(LocalDate day, OwnableItem item, PlaceInput where) {
+        return !day.isAfter(TimeZones.day(item.now(), where.region()))
+                && item.verdict().journey().stream()
+                        .findFirst()
+                        .filter(first -> day.isBefore(first.day().minusDays(1)))
+                        .isEmpty();
+    }
+
+    private static CareRefusal refusal(Recorded.NotRecorded not) {
+        return not.refusals().getFirst().code().equals(BlockReason.SOLD.code())
+                ? CareRefusal.SOLD_ALREADY
+                : CareRefusal.SALE_NOT_REPORTABLE;
+    }
+}

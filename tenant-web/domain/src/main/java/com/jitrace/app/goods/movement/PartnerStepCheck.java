@@ -1,0 +1,90 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.CustodyCheck;
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the custody for steps that a brand records {@linkplain Action#forPartner for its partners}. */
+@ApplicationScoped
+class PartnerStepCheck {
+    private final Databases databases;
+    private final PartnerGoodsQueries queries;
+    private final ChainRules rules;
+    private final Ids ids;
+
+    @Inject
+    PartnerStepCheck(Databases databases, PartnerGoodsQueries queries, ChainRules rules, Ids ids) {
+        this.databases = databases;
+        this.queries = queries;
+        this.rules = rules;
+        this.ids = ids;
+    }
+
+    /** The validators let a brand order any shipment, so this is checked also while the state of the goods is not sure. */
+    void check(Draft draft, List<PlannedStep> steps) {
+        Set<String> holders = steps.stream()
+                .flatMap(one -> draft.goods.states(one.items()).stream())
+                .map(part -> draft.goods.bestKnownCustody(part.value()).holder())
+                .collect(Collectors.toSet());
+        Set<String> silent = databases.readOnly(draft.self, () -> queries.silentAmong(holders));
+        for (PlannedStep one : steps) {
+            if (!one.goods.stream().allMatch(BrandShare::own)) {
+                one.refuse(new Refusal("", "capture.only-own-goods"));
+            } else if (!rules.haveBrandPowers()) {
+                one.refuse(new Refusal("", ChainRules.TOO_OLD));
+            } else {
+                one.moved.forEach(share -> check(draft, one, share, silent));
+                draft.mayBeOutdated |= !one.isAccepted();
+            }
+        }
+        numberNewCases(draft, steps);
+    }
+
+    private static void check(Draft draft, PlannedStep one, BrandShare share, Set<String> silent) {
+        CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), true);
+        String addressee = one.action() instanceof Action.Ship ship ? ship.to() : "";
+        check.itemsOfPartner(share.items(), silent::contains, addressee)
+                .forEach(blocked -> one.refuse(blocked.refusal()));
+        share.unit()
+                .flatMap(unit -> check.unitOfPartner(unit, silent::contains, addressee))
+                .ifPresent(blocked -> one.refuse(StepCustody.asNamed(one, blocked.refusal())));
+    }
+
+    /** Nothing can be taken off a pallet that is in transit, so a case is packed anew, under its old number. */
+    private void numberNewCases(Draft draft, List<PlannedStep> steps) {
+        List<String> cases = steps.stream()
+                .filter(PlannedStep::isAccepted)
+                .flatMap(one -> BrandShare.unitsOf(one.moved).stream())
+                .filter(unit -> !draft.goods.around(unit).isEmpty())
+                .flatMap(unit -> withInnerUnits(draft.goods, unit))
+                .filter(unit -> !draft.repacked.containsKey(unit))
+                .distinct()
+                .toList();
+        Map<String, String> numbers =
+                cases.isEmpty() ? Map.of() : databases.readOnly(draft.self, () -> queries.numbers(cases));
+        for (String unit : cases) {
+            String id = ids.next();
+            draft.repacked.put(unit, id);
+            Optional.ofNullable(numbers.get(unit))
+                    .or(() -> Optional.ofNullable(draft.labels.get(unit)))
+                    .ifPresent(number -> draft.labels.put(id, number));
+        }
+    }
+
+    private static Stream<String> withInnerUnits(ExpectedGoods goods, String unit) {
+        return Stream.concat(Stream.of(unit), goods.unitsIn(unit).flatMap(inner -> withInnerUnits(goods, inner)));
+    }
+}

@@ -1,0 +1,45 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.command.ForPartner;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Records in a brand's name the sale of an item that a partner without records has sold. The caller has checked the user's right. */
+@ApplicationScoped
+public class ReportedSaleService {
+    private final UnitOfWork unitOfWork;
+    private final MovementPlanner planner;
+
+    @Inject
+    ReportedSaleService(UnitOfWork unitOfWork, MovementPlanner planner) {
+        this.unitOfWork = unitOfWork;
+        this.planner = planner;
+    }
+
+    /** @param alongside runs in the brand's transaction that records it */
+    public Recorded record(IssuedItem item, PlaceInput where, LocalDate day, Consumer<Recorded.Waiting> alongside) {
+        SignedIn user = unitOfWork.user();
+        SignedIn forBrand = new SignedIn(
+                user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
+        SellGoods sale = SellGoods.on(Optional.of(day), Selection.Found.of(item), where, unitOfWork.now());
+        return unitOfWork.inDatabaseOf(
+                item.brand(),
+                planner.plan(forBrand, new ForPartner(sale), Map.of()).writer().andThen(recorded -> {
+                    if (recorded instanceof Recorded.Waiting waiting) {
+                        alongside.accept(waiting);
+                    }
+                    return recorded;
+                }));
+    }
+}

@@ -1,0 +1,26 @@
+package com.jitrace.app.supply.recall;
+
+import java.time.LocalDate;
+
+/**
+ * Recalled items that were sold together, and have not come back.
+ *
+ * @param recall its index in the log
+ * @param first with {@code last}, the items' numbers in their batch, from 0
+ * @param seller its party
+ * @param city or ""
+ */
+public record RecalledSale(
+        long recall,
+        String product,
+        String ref,
+        int first,
+        int last,
+        String seller,
+        LocalDate day,
+        String region,
+        String city) {
+    public int items() {
+        return last - first + 1;
+    }
+}

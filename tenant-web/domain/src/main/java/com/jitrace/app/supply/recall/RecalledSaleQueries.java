@@ -1,0 +1,139 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.SaleQueries;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Finds the sold items of the recalls in force, in the open database of their brand. */
+@Dependent
+class RecalledSaleQueries {
+    private record Found(long recall, String ref, Run.Span items, SaleQueries.Sale sale) {}
+
+    private final Session session;
+    private final ReadModel model;
+
+    @Inject
+    RecalledSaleQueries(Session session, ReadModel model) {
+        this.session = session;
+        this.model = model;
+    }
+
+    /** The parties that have recorded sales of items that a recall of this block covers. */
+    Set<String> sellers(long blockTime) {
+        List<Scope> scopes = inForce()
+                .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
+                .map(recall -> RecallSubjects.scope(recall.inForce()))
+                .toList();
+        return new AffectedItems(model, session)
+                .states(scopes).stream()
+                        .filter(state -> state.status().equals(ItemState.SOLD))
+                        .map(ItemState::custodian)
+                        .collect(Collectors.toSet());
+    }
+
+    /** Those that this party has recorded: the newest recall first, and in each batch the newest sale. */
+    List<RecalledSale> recordedBy(String party, int rowsMax) {
+        List<Found> found = new ArrayList<>();
+        for (OwnRecall recall : inForce().toList().reversed()) {
+            new TreeMap<>(new AffectedItems(model, session).indices(RecallSubjects.scope(recall.inForce())))
+                    .forEach((ref, recalled) ->
+                            find(recall.id(), ref, soldBy(party, ref, recalled), party, found, rowsMax));
+        }
+        return describe(found);
+    }
+
+    private Stream<OwnRecall> inForce() {
+        return OwnRecall.all(session).stream()
+                .filter(recall -> !recall.inForce().isEmpty());
+    }
+
+    private BitSet soldBy(String party, String ref, BitSet recalled) {
+        BitSet sold = new BitSet();
+        model.runs(session, ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
+                .filter(run -> run.state().status().equals(ItemState.SOLD)
+                        && run.state().custodian().equals(party))
+                .forEach(run -> sold.set(run.first(), run.last() + 1));
+        sold.and(recalled);
+        return sold;
+    }
+
+    /** An item that came back and was sold again counts by its last sale. */
+    private void find(long recall, String ref, BitSet open, String party, List<Found> found, int rowsMax) {
+        if (open.isEmpty() || found.size() >= rowsMax) {
+            return;
+        }
+        new SaleQueries(session)
+                .of(party, ref, open.nextSetBit(0), open.length() - 1)
+                .takeWhile(sale -> !open.isEmpty() && found.size() < rowsMax)
+                .forEach(sale -> {
+                    for (int first = open.nextSetBit(sale.firstIndex());
+                            first >= 0 && first <= sale.lastIndex();
+                            first = open.nextSetBit(first)) {
+                        int last = Math.min(sale.lastIndex(), open.nextClearBit(first) - 1);
+                        found.add(new Found(recall, ref, new Run.Span(first, last), sale));
+                        open.clear(first, last + 1);
+                    }
+                });
+    }
+
+    private List<RecalledSale> describe(List<Found> found) {
+        Map<String, Opening> openings =
+                Opening.read(
+                                session,
+                                found.stream()
+                                        .map(one -> one.sale().opening())
+                                        .distinct()
+                                        .toList())
+                        .stream()
+                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+        Map<String, String> products = new HashMap<>();
+        return found.stream()
+                .map(one -> {
+                    SaleQueries.Sale sale = one.sale();
+                    Optional<Opening> place = Optional.ofNullable(openings.get(sale.opening()));
+                    return new RecalledSale(
+                            one.recall(),
+                            products.computeIfAbsent(one.ref(), this::product),
+                            one.ref(),
+                            one.items().first(),
+                            one.items().last(),
+                            sale.seller(),
+                            place.map(opened -> opened.text("day"))
+                                    .filter(day -> !day.isEmpty())
+                                    .map(LocalDate::parse)
+                                    .orElse(TimeZones.day(sale.soldAt(), sale.region())),
+                            sale.region(),
+                            place.map(opened -> opened.text("city")).orElse(""));
+                })
+                .toList();
+    }
+
+    private String product(String ref) {
+        return String.join(
+                "",
+                Catalogue.names(
+                        session,
+                        model.batch(session, ref).map(CertifiedBatch::productId).stream()
+                                .toList()));
+    }
+}

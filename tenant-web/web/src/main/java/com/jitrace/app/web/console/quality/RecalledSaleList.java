@@ -1,0 +1,75 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.recall.RecalledSale;
+import com.jitrace.app.supply.recall.RecalledSaleService;
+import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The recalled items whose sale this organisation has recorded. */
+@Named
+@RequestScoped
+public class RecalledSaleList {
+    private final RecalledSaleService sales;
+    private final CurrentUser user;
+    private final Phrases phrases;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable List<RecalledSale> asPartner;
+    private @Nullable List<RecalledSale> asBrand;
+
+    @Inject
+    RecalledSaleList(RecalledSaleService sales, CurrentUser user, Phrases phrases, Here here, Shell shell) {
+        this.sales = sales;
+        this.user = user;
+        this.phrases = phrases;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<RecalledSale> asPartner() {
+        if (asPartner == null) {
+            asPartner = user.required().has(Role.DISTRIBUTOR) ? sales.asPartner() : List.of();
+        }
+        return asPartner;
+    }
+
+    /** Those of the recall in the address. */
+    public List<RecalledSale> asBrand() {
+        long recall = here.number("id", -1);
+        if (asBrand == null) {
+            asBrand = recall < 0
+                    ? List.of()
+                    : sales.asBrand().stream()
+                            .filter(sale -> sale.recall() == recall)
+                            .toList();
+        }
+        return asBrand;
+    }
+
+    public boolean isCut(List<RecalledSale> rows) {
+        return rows.size() >= RecalledSaleService.SALES_MAX;
+    }
+
+    public String items(RecalledSale sale) {
+        return shell.items(
+                NamedGoods.items(sale.ref(), sale.first(), sale.last()).toString());
+    }
+
+    public String place(RecalledSale sale) {
+        return Regions.withCity(sale.city(), sale.region(), shell.text().language());
+    }
+
+    public String seller(RecalledSale sale) {
+        return phrases.party(sale.seller());
+    }
+}

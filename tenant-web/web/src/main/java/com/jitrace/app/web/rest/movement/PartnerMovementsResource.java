@@ -1,0 +1,95 @@
+package com.jitrace.app.web.rest.movement;
+
+import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.command.ForPartner;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.movement.MovementRequest.PartnerSaleRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
+import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+
+/** The steps that a brand records for partners that record nothing. */
+@Path("")
+@Produces("application/json")
+@Consumes("application/json")
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PartnerMovementsResource {
+    @Inject
+    private RecordingMovements movements;
+
+    @Inject
+    private MovementAnswers answers;
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    private LastPlaces places;
+
+    @POST
+    @Path("partner-returns")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "returnFromPartner", summary = "Take goods back from a partner that records nothing")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
+        return record(
+                new ReceiveGoods(request.selection(), request.where().or(places::ofOwnSite)),
+                request,
+                request.packValues(),
+                language);
+    }
+
+    @POST
+    @Path("partner-transfers")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "transferFromPartner", summary = "Hand such a partner's goods on to another")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response transfer(ShipmentRequest request, @BeanParam AnswerLanguage language) {
+        ShipGoods shipment = new ShipGoods(request.selection(), request.to(), request.where())
+                .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE));
+        return record(shipment, request, request.packValues(), language);
+    }
+
+    @POST
+    @Path("partner-sales")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "reportPartnerSale", summary = "Record a sale that such a partner has reported")
+    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    public Response sell(PartnerSaleRequest request, @BeanParam AnswerLanguage language) {
+        PlaceInput where = request.where()
+                .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
+        Optional<Long> at = request.at().map(time -> Requests.time(time, "at", clock.millis()));
+        return record(new SellGoods(request.selection(), where, at), request, request.packValues(), language);
+    }
+
+    private Response record(
+            MovementCommand step, MovementRequest request, Map<String, String> values, AnswerLanguage language) {
+        return answers.of(movements.record(new ForPartner(step), values), request.codes(), language);
+    }
+}
