@@ -11,7 +11,7 @@ import org.hibernate.Session;
 
 /** What steps for partners need of the brand's open database. */
 @Dependent
-class PartnerGoodsQueries {
+public class PartnerGoodsQueries {
     private final Session session;
     private final UnitLabels labels;
 
@@ -22,7 +22,7 @@ class PartnerGoodsQueries {
     }
 
     /** Those of these parties that record nothing. */
-    Set<String> silentAmong(Collection<String> parties) {
+    public Set<String> silentAmong(Collection<String> parties) {
         return Set.copyOf(Arrivals.silentAmong(parties).texts(session));
     }
 

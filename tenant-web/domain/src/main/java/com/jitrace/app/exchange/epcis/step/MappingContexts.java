@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.movement.PartnerGoodsQueries;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -23,6 +23,7 @@ class MappingContexts {
     private final FindingEventGoods finding;
     private final Partners partners;
     private final ReadModel model;
+    private final PartnerGoodsQueries partnerGoods;
 
     @Inject
     MappingContexts(
@@ -30,7 +31,9 @@ class MappingContexts {
             Organisations organisations,
             FindingEventGoods finding,
             Partners partners,
-            ReadModel model) {
+            ReadModel model,
+            PartnerGoodsQueries partnerGoods) {
+        this.partnerGoods = partnerGoods;
         this.databases = databases;
         this.organisations = organisations;
         this.finding = finding;
@@ -65,7 +68,7 @@ class MappingContexts {
                 party -> silent.computeIfAbsent(
                         party,
                         one -> !databases
-                                .read(self, Arrivals.silentAmong(List.of(one))::texts)
+                                .readOnly(self, () -> partnerGoods.silentAmong(List.of(one)))
                                 .isEmpty()));
     }
 }
