@@ -99,7 +99,7 @@ class PositionComparisonIT {
             Screenshots.ofWindow(page, "position-4-map");
 
             page.getByTestId("check-open").tap();
-            says(page, "check", "广东省");
+            says(page, "check", "泸州市");
             Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))
                     .isEqualTo("ok");
 
