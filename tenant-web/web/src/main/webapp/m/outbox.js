@@ -18,7 +18,10 @@ const set = (scan, more) => changeScans(all => all.map(one => (one.id === scan.i
 
 /** The person who is signed in now; kept for times without a network. */
 export async function signedIn() {
-  const worker = await ask('work?lang=' + language, undefined, SESSION);
+  const kept = await read('worker'),
+    worker = await ask(`work?lang=${language}&known=${kept?.receiversVersion ?? ''}`, undefined, SESSION);
+  // thousands of receivers are sent only when they have changed
+  if (kept && kept.receiversVersion === worker.receiversVersion) worker.receivers = kept.receivers;
   await write('worker', worker);
   return worker;
 }

@@ -2,6 +2,7 @@
 import { changeScans, codeOf, scans, send, signedIn } from '../outbox.js';
 import { packFields, packValues } from '../pack-fields.js';
 import { placeForm } from '../place.js';
+import { receiverChoice } from '../receivers.js';
 import { prepare, scanner } from '../scanner.js';
 import { ask, expecting } from '../server.js';
 import { read, write } from '../store.js';
@@ -10,7 +11,6 @@ import {
   button,
   card,
   chip,
-  choice,
   codeField,
   explain,
   flat,
@@ -177,11 +177,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
     ),
     await listed(screen, open),
     form('work.record', record, [
-      act === 'shipments' &&
-        choice(
-          'to',
-          receivers.map(one => [one.party, one.name]),
-        ),
+      act === 'shipments' && receiverChoice(receivers),
       packFields(step),
       aside('work.place', name),
     ]),

@@ -7,6 +7,7 @@
   <tag><tag-name>icon</tag-name><source>icon.xhtml</source></tag>
   <tag><tag-name>opens</tag-name><source>opens.xhtml</source></tag>
   <tag><tag-name>pick</tag-name><source>pick.xhtml</source></tag>
+  <tag><tag-name>pickPartner</tag-name><source>pickPartner.xhtml</source></tag>
   <tag><tag-name>rowAction</tag-name><source>rowAction.xhtml</source></tag>
   <tag><tag-name>steps</tag-name><source>steps.xhtml</source></tag>
   <tag><tag-name>chart</tag-name><source>chart.xhtml</source></tag>

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -39,5 +40,10 @@ class AuthorisationRepository {
 
     long add(SignedIn admin, String brandParty, Revoke revocation) {
         return outbox.add(session, admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
+    }
+
+    /** None for a party that is no partner of this brand. */
+    List<CertifiedAuthorisation> ofPartner(String party) {
+        return new PartnerRows(session).name(party).isPresent() ? model.authorisationsOf(session, party) : List.of();
     }
 }

@@ -111,6 +111,11 @@ public class Authorising {
                 .toList();
     }
 
+    /** Those of one partner. */
+    public List<CertifiedAuthorisation> of(String party) {
+        return unitOfWork.readOnly(() -> authorisations.ofPartner(party));
+    }
+
     /** The authorisations of this brand on the chain. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<CertifiedAuthorisation> all() {

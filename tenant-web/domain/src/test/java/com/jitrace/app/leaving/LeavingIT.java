@@ -2,7 +2,6 @@ package com.jitrace.app.leaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
@@ -16,6 +15,9 @@ import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.leaving.EndingOrganisation;
+import com.jitrace.app.leaving.ExportedTables;
+import com.jitrace.app.leaving.ExportingEverything;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.ClosingOrganisations;
@@ -117,7 +119,7 @@ class LeavingIT {
         String derived = "epcis_(counter|term|entry|capture|fault|hold|movement|pending|step|submission|subscription)|"
                 + "rm_.*|code_tree|serial_(index|tree)|picture_small|receiving_gate_count|security_head|supply_link|media_space";
         String passing =
-                ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|read_model_rebuild|table_version|first_check|route_file|sent_proposal";
+                ".*history.*|flyway.*|event_.*|domain_event|job|notice|last_place|listed_partner|partner_lock|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|read_model_rebuild|table_version|first_check|route_file|sent_proposal";
         assertThat(tables)
                 .filteredOn(table -> !ExportedTables.NAMES.contains(table))
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));

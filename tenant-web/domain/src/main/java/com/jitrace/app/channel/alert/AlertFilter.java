@@ -44,7 +44,7 @@ public record AlertFilter(
                 .andIf(assignee != Assignee.ANYONE, "a.assignee = ?", assignee == Assignee.ME ? account : "")
                 .andIf(
                         !text.isEmpty(),
-                        "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE name LIKE ?)"
+                        "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE CONCAT(name, ' ', number) LIKE ?)"
                                 + " OR a.kind IN ('TEST_PURCHASE', 'SHOP_VISIT') AND SUBSTRING(a.subject, 34) COLLATE utf8mb4_unicode_ci LIKE ?"
                                 + " OR a.lot COLLATE utf8mb4_unicode_ci LIKE ? OR a.ref = ? OR CONCAT(a.ref, '/', a.item_index) = ?",
                         anywhere,

@@ -5,9 +5,11 @@ import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Holdings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -40,7 +42,7 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
 
     /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
     public Arrivals prepared(Session session) {
-        return new Arrivals(table, Holdings.lastDue(session, now), ids(session, silent), ids(session, confirmed));
+        return new Arrivals(table, Holdings.lastDue(session, now), ids(session, Sql.of("? AND p.party_id IN (?)", silent, Holdings.addressees())), ids(session, confirmed));
     }
 
     /** An empty list would become NULL, and so would its negation. */
@@ -51,6 +53,11 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
 
     public static Set<String> silentPartners(Session session) {
         return Set.copyOf(SILENT.texts(session));
+    }
+
+    /** The same without reading all partners, of which a brand may have thousands. */
+    public static Set<String> silentAmong(Session session, Collection<String> parties) {
+        return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
     }
 
     /** A confirmation ends when more items join its row, because it says nothing about those. */
@@ -72,19 +79,23 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
     /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
     public Sql place(Session session) {
 
-        List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN '' THEN ''")));
-        destinations(session).entrySet().stream()
+        Map<String, List<String>> receivers = destinations(session, Sql.of("? WHERE to_party IN (?)", Holdings.territories(), Holdings.addressees()))
+                .entrySet().stream()
                 .filter(partner -> !partner.getValue().isEmpty())
-                .forEach(partner -> destinations.add(Sql.of("WHEN ? THEN ?", partner.getKey(), partner.getValue())));
-        return Sql.of(
-                "IF(?, CONVERT(CASE " + table + ".addressee ? ELSE '' END USING ascii), " + table + ".place)",
-                isDelivered(),
-                Sql.joined(" ", destinations));
+                .sorted(Map.Entry.comparingByKey())
+                .collect(Collectors.groupingBy(Map.Entry::getValue, TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+        List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN FALSE THEN ''")));
+        receivers.forEach((place, parties) -> destinations.add(Sql.of("WHEN " + table + ".addressee IN (?) THEN ?", parties, place)));
+        return Sql.of("IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)", isDelivered(), Sql.joined(" ", destinations));
     }
 
     /** The only region or country of each partner's territory; "" if it has several countries. */
     public static Map<String, String> destinations(Session session) {
-        return Holdings.territories().list(session, Territory.class).stream()
+        return destinations(session, Holdings.territories());
+    }
+
+    private static Map<String, String> destinations(Session session, Sql territories) {
+        return territories.list(session, Territory.class).stream()
                 .collect(Collectors.groupingBy(
                         Territory::toParty,
                         Collectors.flatMapping(

@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
 
 /** Lets a sender announce a despatch before its goods, or correct its lines afterwards. */
 @ApplicationScoped
@@ -42,13 +41,10 @@ public class AnnouncingDespatches {
         if (!refusals.isEmpty()) {
             return new NotAnnounced(refusals);
         }
-        return Optional.of(toParty)
-                .filter(id -> id.matches("[0-9a-f]{32}"))
-                .flatMap(organisations::partyById)
-                .flatMap(to -> organisations
-                        .findParty(unitOfWork.user().organisation(), to.tenant(), PartyScope.ACTIVE_OR_OFFERED)
-                        .filter(from -> partners.mayShip(from, toParty) && partners.bothLast(from, toParty))
-                        .map(from -> new DespatchBook.Addressed(from, to, advice)))
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
+                .filter(from -> toParty.matches("[0-9a-f]{32}") && partners.mayShip(from, toParty) && partners.bothLast(from, toParty))
+                .findFirst()
+                .map(from -> new DespatchBook.Addressed(from, book.addressee(toParty), advice))
                 .<Outcome>map(addressed ->
                         new Announced(unitOfWork.inOwnDatabase(session -> book.announce(session, addressed))))
                 .orElseGet(() -> new NotAnnounced(List.of(new Refusal("", "partners.not-for-shipping"))));

@@ -75,7 +75,8 @@ class ComparingDespatches implements Subscriber {
         databases
                 .of(organisation, session -> new DespatchRows(session).find(changed.despatch()))
                 .ifPresent(despatch -> {
-                    Party partner = organisations.partyById(despatch.partner()).orElseThrow();
+                    // a listed receiver has no side, so only the advice is compared, as for a despatch to oneself
+                    Party partner = organisations.partyById(despatch.partner()).or(() -> organisations.partyById(despatch.sender())).orElseThrow();
                     if (despatch.byUs()) {
                         databases
                                 .of(organisation, session -> senderSide(session, despatch.id()))

@@ -29,12 +29,15 @@ import org.hibernate.Session;
 /** Writes down under which numbers goods are shipped, in the transaction of the shipment. */
 @ApplicationScoped
 public class DespatchBook {
+    /** @param key its organisation; its party, if it is only listed */
+    public record Receiver(String party, String key) {}
+
     /** An advice between two parties. */
-    public record Addressed(Party from, Party to, DespatchAdvice advice) {
+    public record Addressed(Party from, Receiver to, DespatchAdvice advice) {
         /** By organisations, because one delivery can have goods of several brands, and so several parties on each side. */
         String id() {
             String number = advice.despatch().isEmpty() ? "order " + advice.order() : "despatch " + advice.despatch();
-            return Secrets.sha256(from.organisation() + " " + to.organisation() + " "
+            return Secrets.sha256(from.organisation() + " " + to.key() + " "
                             + Spelling.plain(number).toUpperCase(Locale.ROOT))
                     .substring(0, 32);
         }
@@ -74,9 +77,9 @@ public class DespatchBook {
                 && (line.lot().isBlank() || Lots.isLabel(line.lot()));
     }
 
-    /** The party of an addressee to which goods may be shipped; call it outside transactions. */
-    public Party addressee(String party) {
-        return organisations.partyById(party).orElseThrow();
+    /** For an addressee to which goods may be shipped; call it outside transactions. */
+    public Receiver addressee(String party) {
+        return new Receiver(party, organisations.partyById(party).map(found -> found.organisation().toString()).orElse(party));
     }
 
     /** @param advices by the goods of the statements that have one */
@@ -116,7 +119,7 @@ public class DespatchBook {
         DespatchRows rows = new DespatchRows(session);
         DespatchAdvice advice = addressed.advice();
         Despatch known = rows.open(
-                addressed.id(), true, addressed.from().id(), addressed.to().id(), advice.despatch(), unitOfWork.now());
+                addressed.id(), true, addressed.from().id(), addressed.to().party(), advice.despatch(), unitOfWork.now());
         List<String> orders = Stream.concat(known.orders().stream(), advice.orders().stream())
                 .distinct()
                 .toList();

@@ -188,4 +188,8 @@ public record DespatchRows(Session session) {
                         parts[0], new Run.Span(Integer.parseInt(parts[1]), Integer.parseInt(parts[2]))))
                 .toList();
     }
+
+    List<String> idsSentTo(String party) {
+        return Sql.of("SELECT id FROM despatch WHERE by_us AND receiver = ?", party).texts(session);
+    }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.SiteRows;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -22,7 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the partners to which an organisation can ship, by their names or GLNs. */
+/** Finds the partners to which an organisation can ship, by their names, numbers or GLNs. */
 @ApplicationScoped
 class AddresseeNames {
     private final Databases databases;
@@ -42,10 +43,18 @@ class AddresseeNames {
     ImportCheck.PartnerTable of(OrganisationId self) {
         Map<OrganisationId, Map<String, Set<String>>> byBrand = new HashMap<>();
         return (goods, name) -> brand(self, goods)
-                .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one))
-                        .get(Spelling.fold(name)))
+                .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one)))
+                .map(known -> Stream.of(Spelling.fold(name), numberKey(name))
+                        .filter(key -> !key.isEmpty())
+                        .flatMap(key -> known.getOrDefault(key, Set.of()).stream())
+                        .collect(Collectors.toSet()))
                 .filter(parties -> parties.size() == 1)
                 .map(parties -> parties.iterator().next());
+    }
+
+    /** Differs from each folded name. */
+    private static String numberKey(String number) {
+        return number.isBlank() ? "" : "#" + PartnerDirectory.numberKey(number);
     }
 
     /** Gives their names by party, and the id of any other party. */
@@ -77,15 +86,15 @@ class AddresseeNames {
     /** Only sites that the brand has listed count, because a partner could give its own shop a rival's GLN. */
     private Map<String, Set<String>> parties(OrganisationId self, OrganisationId brand) {
         List<Partners.Addressee> receivers = partners.receivers(self, brand);
-        Sql listed = Sql.of(
-                "closed = 0 AND copied = 0 AND gln <> '' AND party IN (?)",
-                receivers.stream().map(Partners.Addressee::party).toList());
+        Set<String> parties = receivers.stream().map(Partners.Addressee::party).collect(Collectors.toSet());
+        Sql listed = Sql.of("closed = 0 AND copied = 0 AND gln <> '' AND party <> ''");
         return Stream.concat(
-                        receivers.stream().map(one -> Map.entry(Spelling.fold(one.name()), one.party())),
+                        receivers.stream().flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number())).map(key -> Map.entry(key, one.party()))),
                         databases
                                 .read(brand, session -> new SiteRows(session).where(listed, Integer.MAX_VALUE))
                                 .stream()
-                                .map(site -> Map.entry(site.gln(), site.party())))
+                                .filter(site -> parties.contains(site.party()))
+.map(site -> Map.entry(site.gln(), site.party())))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())));
     }

@@ -100,8 +100,8 @@ class ShipmentSteps {
     }
 
     /** Of the shipments that have numbers; call it outside transactions. */
-    Map<String, Party> addressees(List<PlannedEntry> entries) {
-        Map<String, Party> advised = new HashMap<>();
+    Map<String, DespatchBook.Receiver> addressees(List<PlannedEntry> entries) {
+        Map<String, DespatchBook.Receiver> advised = new HashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
                 advised.computeIfAbsent(ship.to(), book::addressee);
@@ -110,7 +110,7 @@ class ShipmentSteps {
         return advised;
     }
 
-    void write(Session session, List<PlannedEntry> entries, Recorded.Waiting sent, Map<String, Party> advised) {
+    void write(Session session, List<PlannedEntry> entries, Recorded.Waiting sent, Map<String, DespatchBook.Receiver> advised) {
         Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {

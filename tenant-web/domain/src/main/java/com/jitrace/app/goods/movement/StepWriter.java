@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.despatch.DespatchBook;
 import com.jitrace.app.goods.lot.ContractLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
@@ -11,7 +12,6 @@ import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.UnitLabels;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -74,7 +74,7 @@ class StepWriter {
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
-        Map<String, Party> advised = shipments.addressees(checked.entries());
+        Map<String, DespatchBook.Receiver> advised = shipments.addressees(checked.entries());
         Map<String, String> opened = openLotsOfBrands(checked);
         return (session, openings) -> write(session, who, checked, advised, new HashMap<>(opened), openings);
     }
@@ -105,7 +105,7 @@ class StepWriter {
             Session session,
             SignedIn who,
             CheckedSteps checked,
-            Map<String, Party> advised,
+            Map<String, DespatchBook.Receiver> advised,
             Map<String, String> lotIds,
             List<Opening> openings) {
         List<BrandShare> received = checked.entries().stream()
@@ -150,7 +150,7 @@ class StepWriter {
             Session session,
             SignedIn who,
             List<PlannedEntry> planned,
-            Map<String, Party> advised,
+            Map<String, DespatchBook.Receiver> advised,
             Map<String, String> lotIds,
             List<Opening> openings) {
         Recording.Entries entries =

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
-import java.util.List;
 
 /** Notifies the receiver when the way of its goods stops being plausible. */
 @ApplicationScoped
@@ -23,10 +23,7 @@ class TransportNotifications {
                         (brand, judged) -> databases
                                 .read(brand, session -> new TransportRows(session).find(judged.transport()))
                                 .flatMap(transport -> new Addressees.InOrganisations(
-                                                List.of(organisations
-                                                        .partyById(transport.receiver())
-                                                        .orElseThrow()
-                                                        .organisation()),
+                                                organisations.partyById(transport.receiver()).map(Party::organisation).stream().toList(),
                                                 ListingDespatches.TRADERS)
                                         .get("transport.implausible", transport.title(), Transport.page(transport.id()))
                                         .onlyIf(judged.first())));

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
@@ -11,17 +12,19 @@ import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The chain's side of territories in the open database of a brand: its authorisations, and the entries that it adds to the outbox. */
 @Dependent
 class TerritoryChainRepository {
-    /** @param submission the row of the outbox */
-    record Anchor(String commitment, long submission) {}
+    /** @param commitments one for each territory, in their order */
+    record Anchor(List<String> commitments, long submission) {}
 
     private final Session session;
     private final Outbox outbox;
@@ -43,6 +46,10 @@ class TerritoryChainRepository {
         return model.authorisationsOf(session, party);
     }
 
+    Map<String, PartnerTerritory> territories() {
+        return TerritoryQueries.byParty(session, model.authorisations(session));
+    }
+
     boolean isPassedOn(String authorisation, long now) {
         return model.authorisations(session).stream()
                 .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
@@ -57,20 +64,21 @@ class TerritoryChainRepository {
     }
 
     /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
-    Optional<Anchor> anchor(Party brand, TerritoryRow row) {
+    Optional<Anchor> anchor(Party brand, List<TerritoryRow> rows) {
         if (!rules.haveNotes()) {
             return Optional.empty();
         }
-        String commitment = commitments.createCommitment(
-                session,
-                CanonicalJson.EMPTY
+        List<Opening> openings = rows.stream()
+                .map(row -> commitments.commitTo(CanonicalJson.EMPTY
                         .with("areas", row.areas().stream().sorted().toList())
                         .with("auth", row.authorisation())
                         .with("from", row.from())
                         .with("replaces", row.replaces().stream().sorted().toList())
                         .with("t", "territory")
-                        .with("to", row.party()));
-        return Optional.of(new Anchor(
-                commitment, outbox.addAgain(session, brand.organisation(), brand.id(), new Note(commitment))));
+                        .with("to", row.party())))
+                .toList();
+        Opening.insertMissing(session, openings);
+        List<String> noted = openings.stream().map(Opening::commitment).toList();
+        return Optional.of(new Anchor(noted, outbox.addAgain(session, brand.organisation(), brand.id(), noted.stream().<Statement>map(Note::new).toList())));
     }
 }

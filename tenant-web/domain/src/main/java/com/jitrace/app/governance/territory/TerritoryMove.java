@@ -78,6 +78,10 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
 
     /** The same terms for the new regions. */
     Authorise newAuthorisation(String id) {
+        return newAuthorisation(id, authorisations.getFirst().until());
+    }
+
+    Authorise newAuthorisation(String id, long until) {
         CertifiedAuthorisation old = authorisations.getFirst();
         List<String> regions = TypedTerritory.regionsOf(areas);
         return new Authorise(
@@ -89,8 +93,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
                         .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                         .toList(),
                 from,
-                old.until(),
-                Optional.empty());
+                until, Optional.empty());
     }
 
     /** @param pending earlier rows of the partner whose authorisations are not on the chain yet; this move replaces those moves too */

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,20 +30,26 @@ class TerritoryRepository {
         this.session = session;
     }
 
-    void add(TerritoryRow row, long revokeAt, String commitment, String account, long now) {
-        Sql.of(
-                        "INSERT INTO territory (party, authorisation, areas, from_time, replaces, revoke_at, commitment, created_by, created_at) VALUES (?)",
-                        List.of(
-                                row.party(),
-                                row.authorisation(),
-                                String.join(" ", new TreeSet<>(row.areas())),
-                                row.from(),
-                                String.join(" ", new TreeSet<>(row.replaces())),
-                                revokeAt,
-                                commitment,
+    /** @param commitment of its note on the chain, or "" */
+    record NewRow(TerritoryRow row, long revokeAt, String commitment) {}
+
+    void add(List<NewRow> added, String account, long now) {
+        Sql.insert(
+                session,
+                "INSERT INTO territory (party, authorisation, areas, from_time, replaces, revoke_at, commitment, created_by, created_at)",
+                added.stream()
+                        .map(one -> List.<Object>of(
+                                one.row().party(),
+                                one.row().authorisation(),
+                                String.join(" ", new TreeSet<>(one.row().areas())),
+                                one.row().from(),
+                                String.join(" ", new TreeSet<>(one.row().replaces())),
+                                one.revokeAt(),
+                                one.commitment(),
                                 account,
                                 now))
-                .execute(session);
+                        .toList(),
+                "");
     }
 
     /** When the next replaced authorisations are due to be revoked. */
@@ -60,8 +67,8 @@ class TerritoryRepository {
         return rows(Sql.of("id IN (?)", ids));
     }
 
-    List<TerritoryRow> all() {
-        return rows(Sql.of("TRUE"));
+    List<TerritoryRow> of(Collection<String> parties) {
+ return rows(Sql.of("party IN (?)", parties));
     }
 
     List<TerritoryRow> of(String party) {

@@ -4,10 +4,12 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
@@ -17,12 +19,15 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Sets, moves and lists the territories of a brand's partners. */
 @ApplicationScoped
 public class TerritoryService {
+    private static final int NOTES_PER_DECISION_MAX = 500;
+
     public sealed interface Outcome {}
 
     /** @param submissions rows of the brand's outbox */
@@ -43,6 +48,7 @@ public class TerritoryService {
     private final Organisations organisations;
     private final TerritoryRepository rows;
     private final TerritoryChainRepository chain;
+ private final Partners partners;
 
     @Inject
     TerritoryService(
@@ -50,7 +56,8 @@ public class TerritoryService {
             Databases databases,
             Organisations organisations,
             TerritoryRepository rows,
-            TerritoryChainRepository chain) {
+            TerritoryChainRepository chain, Partners partners) {
+ this.partners = partners;
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.organisations = organisations;
@@ -65,10 +72,36 @@ public class TerritoryService {
     public void narrow(OrganisationId brand, Authorise authorisation, Set<String> areas) {
         if (areas.stream().anyMatch(Divisions::known)) {
             Party own = organisations.ownParty(brand).orElseThrow();
-            TerritoryRow row =
-                    new TerritoryRow(authorisation.to(), authorisation.auth(), areas, authorisation.from(), Set.of());
-            databases.inTransaction(brand, () -> store(own, row));
+            databases.inTransaction(brand, () -> narrowAll(own, List.of(new TerritoryGrant(authorisation, areas))));
         }
+    }
+
+    /** The same for many, in the caller's transaction on the brand's database. Returns the rows of their notes in the outbox. */
+    public List<Long> narrowAll(Party brand, List<TerritoryGrant> grants) {
+        List<TerritoryRow> narrower = grants.stream()
+                .filter(grant -> grant.areas().stream().anyMatch(Divisions::known))
+                .map(TerritoryGrant::row)
+                .toList();
+        List<Long> submissions = new ArrayList<>();
+        for (int from = 0; from < narrower.size(); from += NOTES_PER_DECISION_MAX) {
+            store(brand, narrower.subList(from, Math.min(narrower.size(), from + NOTES_PER_DECISION_MAX))).ifPresent(submissions::add);
+        }
+        return submissions;
+    }
+
+    /** Those of all partners of the signed-in brand, by party. */
+    @Allowed(Role.BRAND_ADMIN)
+    public Map<String, PartnerTerritory> all() {
+        return unitOfWork.readOnly(chain::territories);
+    }
+
+    /** Whether a move is refused, because a distributor has authorised the partner for other regions. */
+    public static boolean liesBeyondDistributor(PartnerTerritory territory, Set<String> areas, long now) {
+        return liesBeyondDistributor(TerritoryMove.of(territory, areas, now, now));
+    }
+
+    private static boolean liesBeyondDistributor(List<TerritoryMove> moves) {
+        return moves.stream().anyMatch(move -> move.isBelowDistributor() && move.kept().isEmpty());
     }
 
     /**
@@ -79,7 +112,7 @@ public class TerritoryService {
     @Allowed(Role.BRAND_ADMIN)
     public Outcome move(String party, String places, Optional<Long> from) {
         OrganisationId self = unitOfWork.user().organisation();
-        if (partner(party).filter(found -> found.tenant().equals(self)).isEmpty()) {
+        if (!partners.isPartner(self, party)) {
             return new UnknownPartner();
         }
         TypedTerritory typed = TypedTerritory.read("places", places);
@@ -104,8 +137,7 @@ public class TerritoryService {
                 TerritoryMove.of(PartnerTerritory.of(given, earlier), areas, from, unitOfWork.now());
         if (moves.isEmpty()) {
             return new NotMoved("from", "territory.not-authorised");
-        } else if (moves.stream()
-                .anyMatch(move -> move.isBelowDistributor() && move.kept().isEmpty())) {
+        } else if (liesBeyondDistributor(moves)) {
             return new NotMoved("places", "territory.beyond-distributor");
         }
         List<TerritoryRow> pending = earlier.stream()
@@ -117,41 +149,43 @@ public class TerritoryService {
             if (move.kept().isEmpty()) {
                 submissions.add(chain.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
             }
-            store(brand, move.row(id, pending)).ifPresent(submissions::add);
+            store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
         return new Moved(submissions);
     }
 
-    /** Returns the row of its note in the outbox. */
-    private Optional<Long> store(Party brand, TerritoryRow row) {
-        Optional<TerritoryChainRepository.Anchor> anchor = chain.anchor(brand, row);
+    /** Returns the row of their notes in the outbox. */
+    private Optional<Long> store(Party brand, List<TerritoryRow> added) {
+        Optional<TerritoryChainRepository.Anchor> anchor = chain.anchor(brand, added);
         long now = unitOfWork.now();
-        rows.add(
-                row,
-                row.replaces().isEmpty() ? 0 : Math.max(now, row.from()) + PartnerTerritory.OLD_STOCK.toMillis(),
-                anchor.map(TerritoryChainRepository.Anchor::commitment).orElse(""),
-                unitOfWork.user().accountId(),
-                now);
+        List<TerritoryRepository.NewRow> stored = new ArrayList<>();
+        for (TerritoryRow row : added) {
+            stored.add(new TerritoryRepository.NewRow(
+                    row,
+                    row.replaces().isEmpty() ? 0 : Math.max(now, row.from()) + PartnerTerritory.OLD_STOCK.toMillis(),
+                    anchor.map(noted -> noted.commitments().get(stored.size())).orElse("")));
+        }
+        rows.add(stored, unitOfWork.user().accountId(), now);
         return anchor.map(TerritoryChainRepository.Anchor::submission);
     }
 
     /** A partner's territories, the latest first. Empty unless it is a partner of the signed-in brand, or the signed-in partner itself. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Optional<List<TerritoryPeriod>> periods(String party) {
-        OrganisationId self = unitOfWork.user().organisation();
-        return partner(party)
-                .filter(found ->
-                        found.tenant().equals(self) || found.organisation().equals(self))
-                .map(found -> databases.readOnly(
-                        found.tenant(), () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
+        return brandOf(party)
+                .map(brand -> databases.readOnly(brand, () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
                 .map(territory -> territory.periods().stream()
                         .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
                         .toList());
     }
 
-    private Optional<Party> partner(String party) {
-        return party.matches("[0-9a-f]{32}")
-                ? organisations.partyById(party).filter(found -> !found.tenant().equals(found.organisation()))
-                : Optional.empty();
+    private Optional<OrganisationId> brandOf(String party) {
+        OrganisationId self = unitOfWork.user().organisation();
+        if (partners.isPartner(self, party)) {
+            return Optional.of(self);
+        }
+        return organisations.partyById(Sql.ascii(party))
+                .filter(found -> found.organisation().equals(self) && !found.tenant().equals(self))
+                .map(Party::tenant);
     }
 }

@@ -1,94 +1,128 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.partner.WorkshopAdmitted;
-import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
-import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Base64;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.hibernate.Session;
 
-/** Writes the entries that admit a partner and authorise it, as one decision unless the authorisation must wait for the brand's own key. */
+/** Writes the entries that admit partners and authorise them, as one decision unless the authorisations must wait for the brand's own key. */
 @ApplicationScoped
 class AdmissionEntries {
-    /** @param submission the row in the patron's outbox */
-    record Written(String party, long submission) {}
+    /** With an admission for each, they stay within the limits of a batch. */
+    private static final int AUTHORISATIONS_PER_DECISION_MAX = 400;
+
+    private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
     private final Keyring keyring;
     private final Commitments commitments;
     private final Outbox outbox;
     private final Events events;
-    private final TerritoryService territories;
+    private final SecurityLog log;
 
     @Inject
-    AdmissionEntries(
-            UnitOfWork unitOfWork,
-            Keyring keyring,
-            Commitments commitments,
-            Outbox outbox,
-            Events events,
-            TerritoryService territories) {
-        this.territories = territories;
-        this.events = events;
+    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox, Events events, SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.keyring = keyring;
         this.commitments = commitments;
         this.outbox = outbox;
+        this.events = events;
+        this.log = log;
     }
 
-    /** @param name for the brand's directory */
-    Written write(Patron patron, Organisation partner, String name, PartnerForm form) {
+    /** Makes the key of a partner with an organisation, in that one's database. */
+    AdmissionKey keyOf(OrganisationId partner, String party, OrganisationId brand) {
+        PartyKey key = unitOfWork.inDatabaseOf(partner, session -> keyring.partyKey(session, partner, party, brand));
+        return AdmissionKey.of(key.keyId(), key.publicKey());
+    }
+
+    /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
+    List<Long> write(Session session, Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
+        Map<String, Admit> admissions = admissions(session, patron, change.added(), keys);
+        boolean held = new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent();
+        List<Long> submissions = new ArrayList<>();
+        for (List<Authorise> some : decisions(change.grants())) {
+            List<Statement> statements = new ArrayList<>();
+            some.forEach(one -> Optional.ofNullable(admissions.get(one.to())).ifPresent(statements::add));
+            if (held && !statements.isEmpty()) {
+                add(session, patron, statements);
+                statements.clear();
+            }
+            statements.addAll(some);
+            submissions.add(add(session, patron, statements));
+        }
+        announce(session, change.added());
+        return submissions;
+    }
+
+    private long add(Session session, Patron patron, List<Statement> statements) {
         SignedIn who = unitOfWork.user();
-        CanonicalJson named = CanonicalJson.EMPTY
-                .with("name", name)
-                .with("reference", partner.id().value());
-        String party = unitOfWork.newId();
-        PartyKey key = unitOfWork.inDatabaseOf(
-                partner.id(),
-                session -> keyring.partyKey(
-                        session, partner.id(), party, patron.party().tenant()));
-        Authorise authorisation = patron.authorisation(unitOfWork.newId(), party, form, unitOfWork.now());
-        territories.narrow(patron.party().tenant(), authorisation, patron.areas(form));
-        return unitOfWork.inOwnDatabase(session -> {
-            if (form.isWorkshop()) {
-                events.publish(session, new WorkshopAdmitted(party));
+        return outbox.add(session, who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
+    }
+
+    private Map<String, Admit> admissions(Session session, Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+        Map<String, Admit> admissions = new HashMap<>();
+        List<Opening> names = new ArrayList<>();
+        for (NewPartner partner : added) {
+            Opening name = commitments.commitTo(partner.named());
+            AdmissionKey key = Objects.requireNonNull(keys.get(partner.party()));
+            names.add(name);
+            admissions.put(partner.party(),
+                    new Admit(partner.party(), name.commitment(), key.id(), key.publicKey(), patron.right().map(CertifiedAuthorisation::id)));
+        }
+        Opening.insertMissing(session, names);
+        return admissions;
+    }
+
+    private static List<List<Authorise>> decisions(List<TerritoryGrant> grants) {
+        List<List<Authorise>> decisions = new ArrayList<>();
+        int bytes = 0;
+        for (TerritoryGrant grant : grants) {
+            int more = grant.authorisation().body().canonical().length;
+            if (decisions.isEmpty()
+                    || decisions.getLast().size() == AUTHORISATIONS_PER_DECISION_MAX
+                    || bytes + more > AUTHORISATION_BYTES_PER_DECISION_MAX) {
+                decisions.add(new ArrayList<>());
+                bytes = 0;
             }
-            Admit admission = new Admit(
-                    party,
-                    commitments.createCommitment(session, named),
-                    key.keyId(),
-                    Base64.getEncoder().encodeToString(key.publicKey()),
-                    patron.right().map(CertifiedAuthorisation::id));
-            if (new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent()) {
-                outbox.add(session, who.organisation(), patron.party().id(), "admit", who, List.of(admission));
-                return new Written(
-                        party,
-                        outbox.add(
-                                session,
-                                who.organisation(),
-                                patron.party().id(),
-                                "authorise",
-                                who,
-                                List.of(authorisation)));
-            }
-            List<Statement> both = List.of(admission, authorisation);
-            return new Written(
-                    party,
-                    outbox.add(session, who.organisation(), patron.party().id(), "admit", who, both));
-        });
+            decisions.getLast().add(grant.authorisation());
+            bytes += more;
+        }
+        return decisions;
+    }
+
+    /** A file gets one entry of the security log, which thousands would make unreadable. */
+    private void announce(Session session, List<NewPartner> added) {
+        added.stream()
+                .filter(partner -> partner.preset() == Preset.WORKSHOP)
+                .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));
+        if (!added.isEmpty()) {
+            String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
+            log.record(session, unitOfWork.user(), SecurityEvent.Kind.PARTNER_ADMITTED, added.getFirst().entry().name() + more);
+        }
     }
 }

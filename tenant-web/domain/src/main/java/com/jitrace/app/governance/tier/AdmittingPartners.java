@@ -3,20 +3,24 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.governance.PartnerRequests;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SecurityEvent;
-import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Admits a partner and authorises it, without the operators. */
+/** Admits a partner and authorises it, without the operators. One without a sign-in name is only listed: it gets no organisation and no database. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
 public class AdmittingPartners {
@@ -36,24 +40,19 @@ public class AdmittingPartners {
         }
     }
 
+    private final UnitOfWork unitOfWork;
     private final Patrons patrons;
     private final PartnerRequests requests;
-    private final AdmissionEntries entries;
+    private final DirectoryWriter writer;
     private final ChainAvailability chain;
-    private final SecurityLog log;
 
     @Inject
-    AdmittingPartners(
-            Patrons patrons,
-            PartnerRequests requests,
-            AdmissionEntries entries,
-            ChainAvailability chain,
-            SecurityLog log) {
+    AdmittingPartners(UnitOfWork unitOfWork, Patrons patrons, PartnerRequests requests, DirectoryWriter writer, ChainAvailability chain) {
+        this.unitOfWork = unitOfWork;
         this.patrons = patrons;
         this.requests = requests;
-        this.entries = entries;
+        this.writer = writer;
         this.chain = chain;
-        this.log = log;
     }
 
     /** @param under the id of the {@link Patron} */
@@ -65,60 +64,62 @@ public class AdmittingPartners {
         }
         chain.mustBeOpen();
         OrganisationId brand = patron.orElseThrow().party().tenant();
-        if (form.reference().isEmpty()) {
-            PartnerNames names = PartnerNames.of(brand, form);
-            return requests.create(
-                            brand,
-                            names.organisation(),
-                            names.login(),
-                            Preset.named(form.kind()).orElseThrow().roles())
-                    .map(created -> admit(
-                            patron.get(),
-                            created.organisation(),
-                            names.shown(),
-                            form,
-                            Optional.of(created.token())
-                                    .filter(token -> !form.login().isEmpty())))
+        if (form.isListed()) {
+            return admit(patron.get(), form.shownName(), form, Optional.empty(), Optional.empty());
+        } else if (form.reference().isEmpty()) {
+            return requests.create(brand, form.name(), form.login(), Preset.named(form.kind()).orElseThrow().roles())
+                    .map(created -> admit(patron.get(), form.name(), form, Optional.of(created.organisation().id()), Optional.of(created.token())))
                     .orElseGet(() -> new NotAdmitted("name", "apply.name-taken"));
         }
         Optional<Organisation> known = requests.byReference(form.reference());
         if (known.isEmpty() || !requests.isAdmissible(brand, known.get().id())) {
-            return new NotAdmitted(
-                    "reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
+            return new NotAdmitted("reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
         }
         requests.ask(brand, known.get().id());
-        return admit(patron.get(), known.get(), known.get().name(), form, Optional.empty());
+        return admit(patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
     }
 
-    List<FieldFault> faults(Patron patron, PartnerForm form) {
+    private List<FieldFault> faults(Patron patron, PartnerForm form) {
         if (patrons.isBrandSuspended(patron)) {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
-        List<FieldFault> faults = new ArrayList<>();
-        if (form.reference().isEmpty()) {
-            PartnerNames names = PartnerNames.of(patron.party().tenant(), form);
-            requests.againstName(patron.party().tenant(), names.organisation())
-                    .ifPresent(key -> faults.add(FieldFault.of("name", key)));
-            requests.againstLogin(names.login())
-                    .filter(key -> !form.login().isEmpty() || faults.isEmpty())
-                    .ifPresent(key -> faults.add(FieldFault.of("login", key)));
-        } else {
-            requests.againstNumber(patron.party().tenant())
-                    .ifPresent(key -> faults.add(FieldFault.of("reference", key)));
+        List<FieldFault> faults = new ArrayList<>(faultsOfName(patron, form, writer.directoryOf(patron)));
+        if (form.isListed()) {
+            writer.againstListing(patron, 1).ifPresent(faults::add);
+        }
+        if (!patron.isBrand() && !form.details().equals(PartnerDetails.NONE)) {
+            faults.add(FieldFault.of("", "partners.details-by-brand"));
         }
         faults.addAll(patron.faults(form));
         return faults;
     }
 
-    private Outcome admit(Patron patron, Organisation partner, String name, PartnerForm form, Optional<String> token) {
-        AdmissionEntries.Written written = entries.write(patron, partner, name, form);
-        requests.admitted(patron.party().tenant(), partner.id());
-        log.record(patrons.user(), SecurityEvent.Kind.PARTNER_ADMITTED, name);
-        return new Admitted(name, written.party(), written.submission(), token);
+    /** Also those of its details and its sign-in name. */
+    List<FieldFault> faultsOfName(Patron patron, PartnerForm form, PartnerDirectory directory) {
+        PartnerEntry entry = new PartnerEntry("", form.shownName(), patron.asParent(), form.details());
+        if (form.isListed()) {
+            return PartnerEntryValidator.of(entry, directory);
+        }
+        List<FieldFault> faults = new ArrayList<>(PartnerEntryValidator.ofDetails(form.details()));
+        PartnerEntryValidator.ofNumber(entry, directory).ifPresent(faults::add);
+        OrganisationId brand = patron.party().tenant();
+        if (form.reference().isEmpty()) {
+            requests.againstName(brand, form.name()).ifPresent(key -> faults.add(FieldFault.of("name", key)));
+            requests.againstLogin(form.login()).ifPresent(key -> faults.add(FieldFault.of("login", key)));
+        } else {
+            requests.againstNumber(brand).ifPresent(key -> faults.add(FieldFault.of("reference", key)));
+        }
+        return faults;
     }
 
-    /** A new link for the first account of a partner that this organisation created; empty once that has an account. */
-    public Optional<String> renewLink(String party) {
-        return patrons.all().isEmpty() ? Optional.empty() : requests.renewLink(party);
+    private Outcome admit(Patron patron, String name, PartnerForm form, Optional<OrganisationId> organisation, Optional<String> token) {
+        NewPartner partner = NewPartner.of(patron, name, form, organisation, unitOfWork::newId, unitOfWork.now());
+        return switch (writer.write(patron, DirectoryChange.adding(partner), ImportRun.DIRECT)) {
+            case ListOutcome.NotStored not -> new NotAdmitted(not.faults());
+            case ListOutcome.Stored stored -> {
+                organisation.ifPresent(id -> requests.admitted(patron.party().tenant(), id));
+                yield new Admitted(name, partner.party(), stored.submissions().getLast(), token);
+            }
+        };
     }
 }

@@ -9,6 +9,8 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,18 +43,8 @@ public class EndingPartnerships {
     /** The partner first, then all below it; empty when it is not the caller's. A distributor ends only those that it admitted itself. */
     public List<ListingTiers.TierRow> concerned(String party) {
 
-        List<ListingTiers.TierRow> from = tiers.all().stream()
-                .dropWhile(row -> !row.party().equals(party))
-                .toList();
-        if (from.isEmpty() || (!from.getFirst().ofOwnBrand() && from.getFirst().level() > 1)) {
-            return List.of();
-        }
-        return Stream.concat(
-                        Stream.of(from.getFirst()),
-                        from.stream()
-                                .skip(1)
-                                .takeWhile(row -> row.level() > from.getFirst().level()))
-                .toList();
+        List<ListingTiers.TierRow> branch = tiers.branch(party);
+        return branch.isEmpty() || (!branch.getFirst().ofOwnBrand() && branch.getFirst().level() > 1) ? List.of() : branch;
     }
 
     /**
@@ -87,6 +79,15 @@ public class EndingPartnerships {
         return new Recorded.Waiting(submissions, moved.items());
     }
 
+    /** Of the first partners that a search finds, those that can take over the stock of one that ends. */
+    public List<Partners.Addressee> receivers(String ending, String text, int countMax) {
+        List<ListingTiers.TierRow> concerned = concerned(ending);
+        return tiers.page(new ListQuery(text, "", false, 1, countMax + concerned.size())).rows().stream()
+                .filter(row -> row.ofOwnBrand() && row.isAuthorised() && !concerned.contains(row))
+                .map(row -> new Partners.Addressee(row.party(), row.name(), row.details().number()))
+                .toList();
+    }
+
     /** The caller's party for the brand of one of its partners. */
     public String ownParty(String partner) {
         return revocations.ownParty(partner).id();
@@ -95,7 +96,6 @@ public class EndingPartnerships {
     private boolean canReceive(String party, Party brand, Set<String> ending) {
         return brand.id().equals(party)
                 || (!ending.contains(party)
-                        && tiers.all().stream()
-                                .anyMatch(row -> row.party().equals(party) && row.ofOwnBrand() && row.isAuthorised()));
+                        && tiers.branch(party).stream().limit(1).anyMatch(row -> row.ofOwnBrand() && row.isAuthorised()));
     }
 }

@@ -68,10 +68,7 @@ class FollowingPartnerships implements Subscriber {
                     partnerships.accept(author);
                     partnerships.noteRecord(author);
                     if (event.type().equals(AUTHORISE)
-                            && organisations
-                                    .partyById(entry.to())
-                                    .map(partnerships::newestState)
-                                    .equals(Optional.of(PartnershipState.ENDED))) {
+                            && partnerships.newestState(entry.to()) == PartnershipState.ENDED) {
                         revoke(author, entry.subject());
                     }
                 });

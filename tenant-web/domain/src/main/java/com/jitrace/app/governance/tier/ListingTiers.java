@@ -5,7 +5,11 @@ import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -20,19 +24,23 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Lists partners as a tree: all of them for a brand, and for a distributor those below it. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
 public class ListingTiers {
     /**
-     * A partner. Its own partners follow it in the list.
+     * A partner.
      *
      * @param parent the party above it, or ""
      * @param level 1 for the caller's own partners
@@ -40,6 +48,8 @@ public class ListingTiers {
      * @param territory its areas at present, down to cities and counties
      * @param items that it holds or expects; only a brand sees them, others get 0
      * @param joined whether it has an account
+     * @param parentName "" unless the parent is in the same list
+     * @param details only a brand sees them
      */
     public record TierRow(
             String party,
@@ -56,7 +66,7 @@ public class ListingTiers {
             Receipts receipts,
             PartnershipState state,
             boolean ofOwnBrand,
-            boolean readsCodes) {
+            boolean readsCodes, String parentName, PartnerDetails details) {
         public boolean isAuthorised() {
             return !regions.isEmpty();
         }
@@ -70,53 +80,16 @@ public class ListingTiers {
         NOT_EXPECTED
     }
 
-    /** What one brand's database says about its partners. */
-    private record Directory(
-            String brand,
-            Map<String, List<Partner>> byParent,
-            Map<String, List<CertifiedAuthorisation>> lasting,
-            Function<String, List<String>> territories,
-            Map<String, Long> sites,
-            Map<String, Long> items,
-            Set<String> joined,
-            Set<String> silent,
-            Set<String> calledSilent,
-            Function<String, PartnershipState> states,
-            boolean ownBrand,
-            Set<String> codeReaders) {
-        Stream<TierRow> below(String parent, int level) {
-            return byParent.getOrDefault(parent, List.of()).stream()
-                    .flatMap(partner ->
-                            Stream.concat(Stream.of(row(partner, level)), below(partner.partyId(), level + 1)));
-        }
-
-        private TierRow row(Partner partner, int level) {
-            String party = partner.partyId();
-            List<CertifiedAuthorisation> own = lasting.getOrDefault(party, List.of());
-            return new TierRow(
-                    party,
-                    partner.name(),
-                    brand,
-                    partner.parent(),
-                    level,
-                    own.stream()
-                            .flatMap(auth -> auth.regions().stream())
-                            .distinct()
-                            .sorted()
-                            .toList(),
-                    territories.apply(party),
-                    own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
-                    sites.getOrDefault(party, 0L),
-                    items.getOrDefault(party, 0L),
-                    joined.contains(party),
-                    calledSilent.contains(party)
-                            ? Receipts.NOT_EXPECTED
-                            : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED,
-                    states.apply(party),
-                    ownBrand,
-                    codeReaders.contains(party));
+    /** The partners of one brand that the caller sees. */
+    private record Channel(OrganisationId brand, boolean isOwn, String top, PartnerDirectory directory) {
+        Stream<Member> members(Stream<PartnerEntry> entries) {
+            return entries.map(entry -> new Member(this, entry));
         }
     }
+
+    private record Member(Channel channel, PartnerEntry entry) {}
+
+    private static final Set<String> SORTABLE = Set.of("partner", "number", "salesperson", "sites", "stock");
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
@@ -138,27 +111,76 @@ public class ListingTiers {
         this.model = model;
     }
 
+    /** Each partner is followed by its own. */
     public List<TierRow> all() {
+        return rows(channels().stream().flatMap(channel -> channel.members(channel.directory().below(channel.top()).stream())));
+    }
+
+    /** Only those that have a partner above or below them, in the same order. */
+    public List<TierRow> inTiers() {
+        return rows(channels().stream()
+                .filter(channel -> channel.directory().hasTiers())
+                .flatMap(channel -> channel.members(channel.directory().below(channel.top()).stream()
+                        .filter(entry -> !entry.parent().equals(channel.top()) || channel.directory().hasPartnersBelow(entry.party())))));
+    }
+
+    /** One partner, then all below it; empty if it is not in the caller's list. */
+    public List<TierRow> branch(String party) {
+        return rows(channels().stream()
+                .flatMap(channel -> channel.members(channel.directory().find(party).stream()
+                        .flatMap(entry -> Stream.concat(Stream.of(entry), channel.directory().below(party).stream())))));
+    }
+
+    /** By name, unless the query says otherwise. It searches names and details. */
+    public ListRows<TierRow> page(ListQuery query) {
+        List<Channel> channels = channels();
+        if (channels.size() == 1 && query.text().isEmpty() && !SORTABLE.contains(query.sort())) {
+            Channel only = channels.getFirst();
+            return ListRows.of(only.directory().all(), query, SORTABLE).load(entries -> rows(only, entries));
+        }
+        List<Member> found = channels.stream().flatMap(channel -> channel.members(channel.directory().search(query.text()))).toList();
+        List<Member> sorted = sorted(found, query.sort(), channels);
+        return ListRows.of(query.descending() && SORTABLE.contains(query.sort()) ? sorted.reversed() : sorted, query, SORTABLE).load(this::rowsOf);
+    }
+
+    private List<Member> sorted(List<Member> members, String column, List<Channel> channels) {
+        return switch (column) {
+            case "partner" -> PartnerDirectory.sorted(members, one -> one.entry().name());
+            case "number" -> PartnerDirectory.sorted(members, one -> one.entry().details().number());
+            case "salesperson" -> PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
+            case "sites" -> bySum(members, channels, session -> new SiteRows(session).countsByPartner(Sql.of("TRUE")));
+            case "stock" -> bySum(members, channels.stream().filter(Channel::isOwn).toList(), items(Sql.of("TRUE"))::sums);
+            default -> members;
+        };
+    }
+
+    private List<Member> bySum(List<Member> members, List<Channel> channels, Function<Session, Map<String, Long>> query) {
+        Map<String, Long> sums = new HashMap<>();
+        channels.forEach(channel -> sums.putAll(unitOfWork.readDatabaseOf(channel.brand(), query)));
+        return members.stream().sorted(Comparator.comparingLong(one -> sums.getOrDefault(one.entry().party(), 0L))).toList();
+    }
+
+    private List<Channel> channels() {
         OrganisationId self = unitOfWork.user().organisation();
         return partnerships.lasting(self).stream()
-                .filter(party ->
-                        !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
-                .flatMap(party -> party.tenant().equals(self)
-                        ? directory(self, true).below("", 1)
-                        : directory(party.tenant(), false).below(party.id(), 1))
+                .filter(party -> !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
+                .map(party -> party.tenant().equals(self)
+                        ? new Channel(self, true, "", partners.directory(self))
+                        : new Channel(party.tenant(), false, party.id(), partners.directory(party.tenant()).partOf(party.id())))
                 .toList();
     }
 
     /** Whether this partner of the brand has an account. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public boolean hasJoined(String party) {
-        return joined(unitOfWork.user().organisation()).contains(party);
+        return joined(unitOfWork.user().organisation(), List.of(Sql.ascii(party))).getOrDefault(party, 0L) > 0;
     }
 
-    private Set<String> joined(OrganisationId brand) {
-        return Set.copyOf(unitOfWork.inControlDatabase(Sql.of(
-                "SELECT p.id FROM party p WHERE p.tenant_id = ? AND EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id)",
-                brand.value())::texts));
+    /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
+    private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
+        return unitOfWork.inControlDatabase(Sql.of(
+                "SELECT p.id, EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id) FROM party p WHERE p.tenant_id = ? AND p.id IN (?)",
+                brand.value(), parties)::sums);
     }
 
     /** The items that lie with partners whose authorisations have all ended. */
@@ -170,34 +192,71 @@ public class ListingTiers {
                 unitOfWork.now())::number);
     }
 
-    private Function<String, List<String>> territories(Map<String, PartnerTerritory> byParty) {
-        return party -> byParty.getOrDefault(party, PartnerTerritory.NONE).lasting(unitOfWork.now());
+    private static Sql items(Sql condition) {
+        return Sql.of("SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1", condition);
     }
 
-    private Directory directory(OrganisationId brand, boolean own) {
-        String name = organisations.find(brand).map(Organisation::name).orElse("");
-        List<Partner> all = partners.all(brand);
-        Set<String> joined = joined(brand);
-        Function<String, PartnershipState> states =
-                partnerships.states(all.stream().map(Partner::partyId).toList());
-        Sql items = Sql.of(
-                "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' GROUP BY 1");
-        return unitOfWork.inDatabaseOf(
-                brand,
-                session -> new Directory(
-                        name,
-                        all.stream().collect(Collectors.groupingBy(Partner::parent)),
-                        model.authorisations(session).stream()
-                                .filter(auth -> auth.lasts(unitOfWork.now()))
-                                .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty)),
-                        territories(TerritoryQueries.byParty(session, model.authorisations(session))),
-                        new SiteRows(session).countsByPartner(),
-                        own ? items.sums(session) : Map.of(),
-                        joined,
-                        Arrivals.silentPartners(session),
-                        new PartnerRows(session).calledSilent(),
-                        states,
-                        own,
-                        new PartnerRows(session).codeReaders()));
+    private List<TierRow> rows(Stream<Member> members) {
+        return ListRows.of(members.toList(), ListQuery.FIRST_PAGE.upTo(Integer.MAX_VALUE)).load(this::rowsOf).rows();
+    }
+
+    private List<TierRow> rowsOf(List<Member> members) {
+        Map<String, TierRow> byParty = new HashMap<>();
+        members.stream()
+                .collect(Collectors.groupingBy(Member::channel, Collectors.mapping(Member::entry, Collectors.toList())))
+                .forEach((channel, entries) -> rows(channel, entries).forEach(row -> byParty.put(row.party(), row)));
+        return members.stream().map(one -> Objects.requireNonNull(byParty.get(one.entry().party()))).toList();
+    }
+
+    private List<TierRow> rows(Channel channel, List<PartnerEntry> entries) {
+        List<String> parties = entries.stream().map(PartnerEntry::party).toList();
+        String brand = organisations.find(channel.brand()).map(Organisation::name).orElse("");
+        Map<String, Long> joined = joined(channel.brand(), parties);
+        Function<String, PartnershipState> states = partnerships.states(parties);
+        long now = unitOfWork.now();
+        return unitOfWork.inDatabaseOf(channel.brand(), session -> {
+            List<CertifiedAuthorisation> given = model.authorisationsOfAny(session, parties);
+            Map<String, List<CertifiedAuthorisation>> lasting =
+                    given.stream().filter(auth -> auth.lasts(now)).collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
+            Map<String, PartnerTerritory> territories = TerritoryQueries.byParty(session, given);
+            Map<String, Long> sites = new SiteRows(session).countsByPartner(Sql.of("party IN (?)", parties));
+            Map<String, Long> items = channel.isOwn()
+                    ? items(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties)).sums(session)
+                    : Map.of();
+            Function<String, Receipts> receipts = receipts(session, parties);
+            Set<String> codeReaders = new PartnerRows(session).codeReadersAmong(parties);
+            return entries.stream()
+                    .map(entry -> {
+                        String party = entry.party();
+                        List<CertifiedAuthorisation> own = lasting.getOrDefault(party, List.of());
+                        // a listed partner has no offer to accept
+                        boolean listed = !joined.containsKey(party) && states.apply(party) == PartnershipState.OFFERED;
+                        return new TierRow(
+                                party,
+                                entry.name(),
+                                brand,
+                                entry.parent(),
+                                channel.directory().level(entry),
+                                own.stream().flatMap(auth -> auth.regions().stream()).distinct().sorted().toList(),
+                                territories.getOrDefault(party, PartnerTerritory.NONE).lasting(now),
+                                own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
+                                sites.getOrDefault(party, 0L),
+                                items.getOrDefault(party, 0L),
+                                joined.getOrDefault(party, 0L) > 0,
+                                receipts.apply(party),
+                                listed ? PartnershipState.ACTIVE : states.apply(party),
+                                channel.isOwn(),
+                                codeReaders.contains(party),
+                                channel.directory().find(entry.parent()).map(PartnerEntry::name).orElse(""),
+                                entry.details());
+                    })
+                    .toList();
+        });
+    }
+
+    private static Function<String, Receipts> receipts(Session session, List<String> parties) {
+        Set<String> calledSilent = new PartnerRows(session).calledSilentAmong(parties);
+        Set<String> silent = Arrivals.silentAmong(session, parties);
+        return party -> calledSilent.contains(party) ? Receipts.NOT_EXPECTED : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -9,8 +9,14 @@ import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
@@ -18,54 +24,49 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.text.WrittenYesNo;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Admits the partners of a file, always by a job, because each gets a database. Partners that are there already are skipped. */
+/**
+ * Admits the new partners of a file and updates the others, always by a job. Listed partners, details and renewals are written together; moves of
+ * territories and partners with organisations follow one by one.
+ */
 @ApplicationScoped
 public class PartnerImporter implements Importer {
     public static final String KIND = "partners";
     /** The option with the id of the {@link Patron}. */
     public static final String UNDER = "under";
 
-    static final int ROWS_MAX = 100;
-    private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME)
-                    .required(),
-            FileField.of("login", Header.LOGIN),
-            FileField.of("kind", Header.TYPE, Header.ROLE),
-            FileField.of("places", Header.SALES_AREA, Header.PLACES),
-            FileField.of("days", Header.DAYS),
-            FileField.of("admits", Header.ADMITS));
+    static final int ROWS_MAX = 10_000;
+
+    /** Each of them gets a database. */
+    static final int NEW_LOGINS_MAX = 100;
 
     private final UnitOfWork unitOfWork;
     private final Patrons patrons;
     private final AdmittingPartners admitting;
-    private final ListingTiers tiers;
+    private final DirectoryWriter writer;
+    private final TerritoryService territories;
+    private final Partnerships partnerships;
 
     @Inject
-    PartnerImporter(UnitOfWork unitOfWork, Patrons patrons, AdmittingPartners admitting, ListingTiers tiers) {
+    PartnerImporter(UnitOfWork unitOfWork, Patrons patrons, AdmittingPartners admitting, DirectoryWriter writer, TerritoryService territories, Partnerships partnerships) {
         this.unitOfWork = unitOfWork;
         this.patrons = patrons;
         this.admitting = admitting;
-        this.tiers = tiers;
+        this.writer = writer;
+        this.territories = territories;
+        this.partnerships = partnerships;
     }
 
     @Override
@@ -80,12 +81,12 @@ public class PartnerImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+        return TableKind.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
     }
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
-        return FIELDS;
+        return patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent() ? PartnerFileRow.OF_BRAND : PartnerFileRow.OF_EVERY_PATRON;
     }
 
     @Override
@@ -97,82 +98,85 @@ public class PartnerImporter implements Importer {
     public Writer check(FileCheck check) throws UnreadableTable {
         Patron patron =
                 patrons.find(check.options().text(UNDER)).orElseThrow(() -> new UnreadableTable(patrons.whyNone()));
+        if (patrons.isBrandSuspended(patron)) {
+            throw new UnreadableTable(Suspension.REFUSAL);
+        }
         check.askAbout(Header.EXPIRES);
         check.askAboutStatus();
-        Set<String> there = tiers.all().stream()
-                .filter(one -> one.brand().equals(patron.brand()))
-                .map(ListingTiers.TierRow::name)
-                .collect(Collectors.toSet());
-        Map<String, Integer> lines = new HashMap<>();
-        List<PartnerForm> forms = new ArrayList<>();
-        for (FieldRow row : check.wholeRows()) {
-            PartnerForm form = form(row, check);
-            if (there.contains(form.name())) {
-                check.note(Sentence.of("tiers.file-skips"));
-                check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.text("name")));
-                continue;
+        PartnerDirectory directory = writer.directoryOf(patron);
+        List<PartnerFileRow> rows = check.wholeRows().stream().map(row -> PartnerFileRow.read(row, patron, check)).toList();
+        PartnerFileMatcher matcher = new PartnerFileMatcher(check, directory);
+        PartnerFileUpdates updates = new PartnerFileUpdates(check, directory, lastingTerritories(rows), unitOfWork::newId, unitOfWork.now());
+        List<PartnerForm> added = new ArrayList<>();
+        for (int done = 0; done < rows.size(); done++) {
+            check.progress(done);
+            PartnerFileRow row = rows.get(done);
+            Optional<PartnerEntry> known = matcher.match(row);
+            if (known.isEmpty()) {
+                checkNew(patron, row, directory, check);
+                added.add(row.form());
+            } else if (row.form().details().equals(PartnerDetails.NONE)) {
+                check.noteOnce(Sentence.of("tiers.file-skips"));
+                check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.form().name()));
+            } else {
+                updates.add(row, known.get());
             }
-            // a row that has lost its name must not become a market
-            if (form.name().isEmpty() && form.login().isEmpty()) {
-                check.fault(row.fault("name", "apply.name-bad"));
-            }
-            admitting.faults(patron, form).forEach(fault -> check.fault(fault.inLine(row.line())));
-            Stream.of("name " + Spelling.fold(form.name()), form.login())
-                    .filter(key -> !key.isEmpty())
-                    .flatMap(key -> Stream.ofNullable(lines.putIfAbsent(key, row.line())))
-                    .distinct()
-                    .forEach(first -> check.fault(row.fault("name", "list.twice", first)));
-            check.row(row.line(), RowEffect.ADD, () -> describe(form));
-            forms.add(form);
         }
-        return run -> admit(patron, forms, run);
-    }
-
-    private static PartnerForm form(FieldRow row, FileCheck check) {
-        Optional<Boolean> admits = WrittenYesNo.read(row.text("admits"));
-        if (admits.isEmpty() && !Spelling.fold(row.text("admits")).isEmpty()) {
-            check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));
+        int listed = (int) added.stream().filter(PartnerForm::isListed).count();
+        writer.againstListing(patron, listed).ifPresent(check::fault);
+        if (added.size() - listed > NEW_LOGINS_MAX) {
+            check.fault(FieldFault.of("", "tiers.file-too-many-logins", NEW_LOGINS_MAX));
         }
-        return new PartnerForm(
-                row.text("name"),
-                row.text("login").toLowerCase(Locale.ROOT),
-                "",
-                row.text("kind").isEmpty() ? Preset.DISTRIBUTOR.name() : row.text("kind"),
-                row.text("places"),
-                row.text("days").isEmpty()
-                        ? PartnerForm.USUAL_DAYS
-                        : WrittenNumber.count(row.text("days")).orElse(0),
-                admits.orElse(false));
+        return run -> write(patron, added, updates, run);
     }
 
-    private static RowChange describe(PartnerForm form) {
-        Set<String> areas = new TreeSet<>(TypedAreas.read(form.places()).codes());
-        return RowChange.of(form.name())
-                .with("login", form.login())
-                .with(
-                        "kind",
-                        Translated.of("tiers.kind." + Preset.named(form.kind()).orElseThrow()))
-                .with(
-                        "places",
-                        Translated.by(language -> areas.stream()
-                                .map(area -> area.equals("*") ? area : Regions.name(area, language))
-                                .collect(Collectors.joining("; "))))
-                .with("days", String.valueOf(form.days()))
-                .with("admits", Translated.of(form.admitsOthers() ? "table.yes" : "table.no"));
+    /** Only rows with numbers ask for them. */
+    private Function<String, PartnerTerritory> lastingTerritories(List<PartnerFileRow> rows) {
+        Map<String, PartnerTerritory> all = rows.stream().allMatch(row -> row.number().isEmpty()) ? Map.of() : territories.all();
+        Function<String, PartnershipState> states = partnerships.states(List.copyOf(all.keySet()));
+        return party -> states.apply(party) == PartnershipState.ENDED ? PartnerTerritory.NONE : all.getOrDefault(party, PartnerTerritory.NONE);
     }
 
-    private ListOutcome admit(Patron patron, List<PartnerForm> forms, ImportRun run) {
-        for (int done = 0; done < forms.size(); done++) {
-            run.progress(done);
-            if (!(admitting.admit(patron.id(), forms.get(done)) instanceof AdmittingPartners.Admitted admitted)) {
-                return ListOutcome.NotStored.of(
-                        "name", "tiers.file-stopped", forms.get(done).name());
+    private void checkNew(Patron patron, PartnerFileRow row, PartnerDirectory directory, FileCheck check) {
+        PartnerForm form = row.form();
+        // a row that has lost its name must not become a market
+        List<FieldFault> ofName = form.name().isEmpty() && form.isListed()
+                ? List.of(FieldFault.of("name", "apply.name-bad"))
+                : admitting.faultsOfName(patron, form, directory);
+        Stream.concat(ofName.stream(), patron.faults(form).stream()).map(row::locate).forEach(check::fault);
+        check.row(row.line(), RowEffect.ADD, row::describeAsNew);
+    }
+
+    private ListOutcome write(Patron patron, List<PartnerForm> added, PartnerFileUpdates updates, ImportRun run) {
+        long now = unitOfWork.now();
+        List<NewPartner> listed = added.stream()
+                .filter(PartnerForm::isListed)
+                .map(form -> NewPartner.of(patron, form.name(), form, Optional.empty(), unitOfWork::newId, now))
+                .toList();
+        if ((!listed.isEmpty() || !updates.changed().isEmpty())
+                && writer.write(patron, new DirectoryChange(listed, updates.changed(), updates.renewals()), run) instanceof ListOutcome.NotStored) {
+            return ListOutcome.NotStored.of("", "tiers.file-overtaken");
+        }
+        int done = listed.size();
+        for (PartnerFileUpdates.Move move : updates.moves()) {
+            run.progress(done++);
+            if (!(territories.move(move.partner().party(), move.places(), Optional.empty()) instanceof TerritoryService.Moved moved)) {
+                return ListOutcome.NotStored.of("name", "tiers.file-stopped", move.partner().name());
             }
-            unitOfWork.inOwnDatabase(session -> run.portion(
-                    session,
-                    () -> new ListOutcome.Stored(List.of(admitted.party()), 1, 0, List.of(admitted.submission()))));
+            note(run, new ListOutcome.Stored(List.of(), 0, 0, moved.submissions()));
+        }
+        for (PartnerForm form : added.stream().filter(one -> !one.isListed()).toList()) {
+            run.progress(done++);
+            if (!(admitting.admit(patron.id(), form) instanceof AdmittingPartners.Admitted admitted)) {
+                return ListOutcome.NotStored.of("name", "tiers.file-stopped", form.name());
+            }
+            note(run, new ListOutcome.Stored(List.of(admitted.party()), 1, 0, List.of(admitted.submission())));
         }
         return ListOutcome.Stored.NOTHING;
+    }
+
+    private void note(ImportRun run, ListOutcome.Stored written) {
+        unitOfWork.inOwnDatabase(session -> run.portion(session, () -> written));
     }
 
     @Override
@@ -187,7 +191,7 @@ public class PartnerImporter implements Importer {
                         String.valueOf(form.whole("days")),
                         String.valueOf(form.whole("admits"))));
         return new Table(
-                FIELDS.stream().map(FileField::id).toList(),
+                PartnerFileRow.OF_EVERY_PATRON.stream().map(FileField::id).toList(),
                 rows,
                 IntStream.range(2, rows.size() + 2).boxed().toList(),
                 List.of());

@@ -3,6 +3,7 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.territory.TypedTerritory;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
@@ -32,6 +33,20 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
         return right.map(CertifiedAuthorisation::id).orElse("");
     }
 
+    boolean isBrand() {
+        return right.isEmpty();
+    }
+
+    /** The parent of its partners in the brand's directory. */
+    String asParent() {
+        return isBrand() ? "" : party.id();
+    }
+
+    /** What it may know of its brand's directory. */
+    PartnerDirectory partOf(PartnerDirectory whole) {
+        return isBrand() ? whole : whole.partOf(party.id());
+    }
+
     /** The chain allows three tiers, so a partner of the second cannot hand the right to admit on. */
     public boolean canPassTheRightOn() {
         return right.map(own -> own.parent().isEmpty()).orElse(true);
@@ -58,9 +73,7 @@ public record Patron(Party party, String brand, Optional<CertifiedAuthorisation>
                 .isPresent()) {
             faults.add(FieldFault.of("places", "tiers.place-not-listed", form.places()));
         }
-        if (form.days() < 1 || form.days() > PartnerForm.DAYS_MAX) {
-            faults.add(FieldFault.of("days", "tiers.days-bad", PartnerForm.DAYS_MAX));
-        }
+        form.faultOfDays().ifPresent(faults::add);
         if (form.admitsOthers() && !canPassTheRightOn()) {
             faults.add(FieldFault.of("admits", "tiers.too-deep"));
         }

@@ -4,7 +4,6 @@ import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -80,9 +79,7 @@ public class Patrons {
         return unitOfWork.readDatabaseOf(patron.party().tenant(), Suspension::isInForce);
     }
 
-    SignedIn user() {
-        return unitOfWork.user();
-    }
+    
 
     /** @param id "" if there is only one */
     Optional<Patron> find(String id) {

@@ -1,19 +1,25 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.PartnerRequests;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Enters an admitted partner in the platform and in its brand's directory before its entry reaches the chain, because the projection must find it. */
 @ApplicationScoped
@@ -22,20 +28,19 @@ class RegisteringPartners implements PreSubmitDelivery {
     private final Organisations organisations;
     private final Partners partners;
     private final PartnerRequests requests;
-    private final Commitments commitments;
+    
 
     @Inject
     RegisteringPartners(
             UnitOfWork unitOfWork,
             Organisations organisations,
             Partners partners,
-            PartnerRequests requests,
-            Commitments commitments) {
+            PartnerRequests requests) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
         this.requests = requests;
-        this.commitments = commitments;
+        
     }
 
     @Override
@@ -45,34 +50,44 @@ class RegisteringPartners implements PreSubmitDelivery {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        for (Statement statement : statements) {
-            if (statement instanceof Admit admission) {
-                String name = unitOfWork.inDatabaseOf(
-                        from, session -> commitments.openedText(session, admission.nameCommit(), "name"));
-                String onPlatform = unitOfWork.inDatabaseOf(
-                        from, session -> commitments.openedText(session, admission.nameCommit(), "organisation"));
-                String reference = unitOfWork.inDatabaseOf(
-                        from, session -> commitments.openedText(session, admission.nameCommit(), "reference"));
-                // rows of earlier versions have only the names
-                (reference.isEmpty()
-                                ? organisations.named(onPlatform.isEmpty() ? name : onPlatform)
-                                : organisations.find(new OrganisationId(reference)))
-                        .ifPresent(partner -> register(from, tenant, partner, name, admission.party()));
-            }
+        List<Admit> admissions = statements.stream().filter(Admit.class::isInstance).map(Admit.class::cast).toList();
+        if (admissions.isEmpty()) {
+            return;
+        }
+        Map<String, Opening> names = unitOfWork
+                .readDatabaseOf(from, session -> Opening.read(session, admissions.stream().map(Admit::nameCommit).toList()))
+                .stream()
+                .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+        String parent = from.equals(tenant) ? "" : organisations.findParty(from, tenant, PartyScope.ANY).orElseThrow().id();
+        List<PartnerEntry> listed = new ArrayList<>();
+        for (Admit admission : admissions) {
+            Optional.ofNullable(names.get(admission.nameCommit())).ifPresent(named -> {
+                PartnerEntry entry = new PartnerEntry(admission.party(), named.text("name"), parent, PartnerDetails.NONE);
+                if (named.text("reference").equals(admission.party())) {
+                    listed.add(entry);
+                } else {
+                    organisation(named).ifPresent(partner -> register(tenant, partner, entry));
+                }
+            });
+        }
+        // a brand has entered its own with their admissions
+        if (!from.equals(tenant) && !listed.isEmpty()) {
+            partners.addMissing(tenant, listed, unitOfWork.now());
         }
     }
 
-    private void register(
-            OrganisationId patron, OrganisationId brand, Organisation partner, String name, String party) {
+    private Optional<Organisation> organisation(Opening named) {
+        if (!named.text("reference").isEmpty()) {
+            return organisations.find(new OrganisationId(named.text("reference")));
+        }
+        // rows of earlier versions have only the names
+        return organisations.named(named.text("organisation").isEmpty() ? named.text("name") : named.text("organisation"));
+    }
+
+    private void register(OrganisationId brand, Organisation partner, PartnerEntry entry) {
         // the operators may have admitted it in the same moment, under another party
-        if (organisations.party(partner.id(), brand, "partner", party).id().equals(party)) {
-            String parent = patron.equals(brand)
-                    ? ""
-                    : organisations
-                            .findParty(patron, brand, PartyScope.ANY)
-                            .orElseThrow()
-                            .id();
-            partners.add(brand, party, name, parent, unitOfWork.now());
+        if (organisations.party(partner.id(), brand, "partner", entry.party()).id().equals(entry.party())) {
+            partners.add(brand, entry.party(), entry.name(), entry.parent(), unitOfWork.now());
         }
         requests.admitted(brand, partner.id());
     }

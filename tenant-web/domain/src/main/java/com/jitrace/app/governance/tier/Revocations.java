@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -49,10 +50,9 @@ class Revocations {
 
     /** The signed-in organisation's party for the brand of this partner. */
     Party ownParty(String partner) {
-        return organisations
-                .partyById(partner)
-                .flatMap(found -> organisations.findParty(
-                        unitOfWork.user().organisation(), found.tenant(), PartyScope.NOT_DECLINED))
+        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
+                .filter(own -> unitOfWork.readDatabaseOf(own.tenant(), session -> new PartnerRows(session).name(partner)).isPresent())
+                .findFirst()
                 .orElseThrow();
     }
 
@@ -74,10 +74,11 @@ class Revocations {
         Set<String> ended = new HashSet<>(parties);
         before.stream().filter(auth -> gone.contains(auth.id())).forEach(auth -> ended.add(auth.toParty()));
         before.stream().filter(auth -> !gone.contains(auth.id())).forEach(auth -> ended.remove(auth.toParty()));
-        ended.stream()
-                .flatMap(party -> organisations.partyById(party).stream())
-                .forEach(party -> partnerships.end(
-                        party, party.organisation().equals(unitOfWork.user().organisation())));
+        for (String id : ended) {
+            organisations.partyById(id).ifPresentOrElse(
+                    party -> partnerships.end(party, party.organisation().equals(unitOfWork.user().organisation())),
+                    () -> partnerships.endListed(by.tenant(), id));
+        }
         return revoked.submissions();
     }
 

@@ -10,7 +10,7 @@ import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -76,7 +76,7 @@ class MonthlyReports {
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
         String name = organisations.find(brand).orElseThrow().name();
         Map<String, String> partnerNames =
-                partners.all(brand).stream().collect(Collectors.toMap(Partner::partyId, Partner::name));
+                partners.all(brand).stream().collect(Collectors.toMap(PartnerEntry::party, PartnerEntry::name));
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.of(brand, session -> {
             ZoneId zone = Sites.zone(session);

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyRows;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -25,9 +26,9 @@ public class FollowingChanges {
             SELECT CONCAT_WS('/',
               (SELECT MAX(leaf_index) FROM rm_event),
               (SELECT MAX(GREATEST(leaf_index, lifted_leaf)) FROM rm_recall),
-              (SELECT COUNT(*) + SUM(revoked_at > 0) FROM rm_authorisation),
+              ?,
               (SELECT SUM(granted) FROM rm_licence),
-              (SELECT COUNT(*) FROM partner),
+              (SELECT MAX(created_at) FROM partner),
               (SELECT MAX(id) FROM outbox),
               (SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED')),
               (SELECT COUNT(*) FROM outbox WHERE state = 'HELD'),
@@ -89,8 +90,7 @@ public class FollowingChanges {
                 .of(
                         who.organisation(),
                         Sql.of(
-                                OWN,
-                                Duration.ofMillis(clock.millis()).toDays(),
+                                OWN, ReadModel.rightsHeight(), Duration.ofMillis(clock.millis()).toDays(),
                                 SupplyRows.OPEN_COUNT,
                                 Sql.joined(
                                         ", ",

@@ -189,8 +189,7 @@ public class Searching {
         return rows(
                 Hit.Kind.PARTNER,
                 Sql.of(
-                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? ORDER BY name",
-                        Sql.containing(text)));
+                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name", Sql.containing(text), Sql.containing(text), text));
     }
 
     private List<Hit> reports(String text) {

@@ -3,6 +3,8 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -15,8 +17,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,8 @@ public class KnownNames {
     private final Map<List<String>, Sql> batches = new HashMap<>();
     private @Nullable List<Party> own;
     private @Nullable Map<String, String> names;
+ private @Nullable Map<String, String> others;
+ private @Nullable PartnerDirectory directory;
     private final QueryCache cache;
 
     @Inject
@@ -67,9 +73,31 @@ public class KnownNames {
     /** Names by party id: itself, its partners, the brands for which it works, and the partners that those let it see. */
     public Map<String, String> parties() {
         if (names == null) {
+            Map<String, String> all = new LinkedHashMap<>();
+            directory().all().forEach(partner -> all.put(partner.party(), partner.name()));
+            all.putAll(others());
+            names = all;
+        }
+        return names;
+    }
+
+    /** One of those, without going through all. */
+    public Optional<String> party(String id) {
+        return Optional.ofNullable(others().get(id)).or(() -> directory().find(id).map(PartnerEntry::name));
+    }
+
+    /** Its own partners. */
+    public PartnerDirectory directory() {
+        if (directory == null) {
+            directory = partners.directory(user.required().organisation());
+        }
+        return directory;
+    }
+
+    private Map<String, String> others() {
+        if (others == null) {
             SignedIn who = user.required();
             Map<String, String> all = new HashMap<>();
-            partners.all(who.organisation()).forEach(partner -> all.put(partner.partyId(), partner.name()));
             for (Party party : own()) {
                 all.put(party.id(), who.organisationName());
                 if (!party.tenant().equals(who.organisation())) {
@@ -80,12 +108,12 @@ public class KnownNames {
                             .forEach(one -> all.put(one.party(), one.name()));
                 }
             }
-            names = all;
-        }
-        return names;
-    }
+            others = all;
+ }
+ return others;
+ }
 
-    /** The organisation's own products, by their id. */
+ /** The organisation's own products, by their id. */
     public Map<String, BatchProduct> ownProducts() {
         OrganisationId self = user.required().organisation();
         return databases.read(

@@ -114,6 +114,13 @@ public class Invitations {
         return token;
     }
 
+    /** A link for an organisation's first account; empty if it has one. The calling use case has checked the permission. */
+    public Optional<String> inviteFirst(OrganisationId organisation, Invitee guest, String byAccount) {
+        return databases.control(session -> Team.all(session, organisation).isEmpty()
+                ? Optional.of(add(session, organisation, guest, byAccount, old -> true))
+                : Optional.empty());
+    }
+
     /** A new link for the first person of an organisation that has no account yet, if somebody of the caller's organisation made the old one. */
     public Optional<String> renewFirst(OrganisationId organisation, SignedIn by) {
         return databases.control(session -> session.createQuery(

@@ -30,15 +30,17 @@ public class Keyring {
     /** The party's signing key; the first call creates it. */
     public PartyKey partyKey(Session session, OrganisationId organisation, String partyId, OrganisationId tenant) {
         PartyKey found = session.find(PartyKey.class, partyId);
+        return found != null ? found : takeOver(session, organisation, partyId, tenant, OrganisationId.random(random).value(), random());
+    }
+
+    /** Stores the key of a party that is on the chain already; repeatable. */
+    public PartyKey takeOver(Session session, OrganisationId organisation, String partyId, OrganisationId tenant, String keyId, byte[] seed) {
+        PartyKey found = session.find(PartyKey.class, partyId);
         if (found != null) {
             return found;
         }
-        byte[] seed = random();
-        PartyKey added = new PartyKey(
-                partyId,
-                tenant.value(),
-                OrganisationId.random(random).value(),
-                new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded(),
+        PartyKey added = new PartyKey(partyId, tenant.value(), keyId,
+                publicKey(seed),
                 Wrapping.wrap(
                         organisationKey(session, organisation),
                         seed,
@@ -49,6 +51,11 @@ public class Keyring {
                 clock.millis());
         session.persist(added);
         return added;
+    }
+
+    /** The raw Ed25519 public key (32 bytes) of a seed. */
+    public static byte[] publicKey(byte[] seed) {
+        return new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded();
     }
 
     /** The keys of all parties as which this organisation can sign. */

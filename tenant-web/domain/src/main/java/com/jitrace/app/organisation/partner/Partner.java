@@ -12,18 +12,11 @@ public class Partner {
     private String partyId;
 
     private String name;
-    private String parent;
-    private long createdAt;
+    
+    
 
     @SuppressWarnings("NullAway.Init")
     protected Partner() {}
-
-    Partner(String partyId, String name, String parent, long createdAt) {
-        this.parent = parent;
-        this.partyId = partyId;
-        this.name = name;
-        this.createdAt = createdAt;
-    }
 
     public String partyId() {
         return partyId;
@@ -31,14 +24,5 @@ public class Partner {
 
     public String name() {
         return name;
-    }
-
-    /** The party of the partner that admitted it; "" when the brand or the operators did. */
-    public String parent() {
-        return parent;
-    }
-
-    public long createdAt() {
-        return createdAt;
     }
 }

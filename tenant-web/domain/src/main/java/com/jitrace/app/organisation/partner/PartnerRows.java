@@ -10,7 +10,7 @@ import org.hibernate.Session;
 public record PartnerRows(Session session) {
     /** The parties that the brand has called silent, or for which this condition on {@code p.party_id} is false. */
     public static Sql silentUnless(Sql records) {
-        return Sql.of("SELECT p.party_id FROM partner p WHERE p.silent OR NOT ?", records);
+        return Sql.of("SELECT p.party_id FROM partner p WHERE (p.silent OR NOT ?)", records);
     }
 
     /** Empty for the brand itself and for strangers. */
@@ -19,8 +19,8 @@ public record PartnerRows(Session session) {
                 .first(session, row -> row.getString(1));
     }
 
-    public Set<String> calledSilent() {
-        return Set.copyOf(silentUnless(Sql.of("TRUE")).texts(session));
+    public Set<String> calledSilentAmong(Collection<String> parties) {
+ return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE silent AND party_id IN (?)", parties).texts(session));
     }
 
     public void setSilent(String party, boolean silent) {
@@ -32,6 +32,10 @@ public record PartnerRows(Session session) {
     public Set<String> codeReaders() {
         return Set.copyOf(
                 Sql.of("SELECT party_id FROM partner WHERE reads_codes").texts(session));
+    }
+
+    public Set<String> codeReadersAmong(Collection<String> parties) {
+        return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE reads_codes AND party_id IN (?)", parties).texts(session));
     }
 
     public void setReadsCodes(Collection<String> parties, boolean reads) {

@@ -5,10 +5,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,25 +21,49 @@ import org.hibernate.Session;
 /** A brand's directory of its partners. */
 @ApplicationScoped
 public class Partners {
-    /** A party to which goods can be shipped. */
-    public record Addressee(String party, String name) {}
+    private static final int STATES_PER_QUERY_MAX = 500;
+
+    /**
+     * A party to which goods can be shipped.
+     *
+     * @param number the brand's own for this partner; "" for other organisations
+     */
+    public record Addressee(String party, String name, String number) {
+        public Addressee(String party, String name) {
+            this(party, name, "");
+        }
+
+        /** Tells it from others of the same name. */
+        public String label() {
+            return number.isEmpty() ? name : name + " · " + number;
+        }
+    }
 
     private final Databases databases;
     private final Organisations organisations;
     private final Partnerships partnerships;
+    private final PartnerRepository repository;
 
     @Inject
-    Partners(Databases databases, Organisations organisations, Partnerships partnerships) {
+    Partners(Databases databases, Organisations organisations, Partnerships partnerships, PartnerRepository repository) {
+        this.repository = repository;
         this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
     }
 
-    public List<Partner> all(OrganisationId brand) {
-        return databases.of(
-                brand,
-                session -> session.createQuery("from Partner p order by p.name", Partner.class)
-                        .list());
+    /** Another web node's changes show within a second. */
+    public PartnerDirectory directory(OrganisationId brand) {
+        return databases.readOnly(brand, repository::directory);
+    }
+
+    /** By name. */
+    public List<PartnerEntry> all(OrganisationId brand) {
+        return directory(brand).all();
+    }
+
+    public boolean isPartner(OrganisationId brand, String party) {
+        return databases.readOnly(brand, () -> repository.has(party));
     }
 
     public Set<String> ids(Session session) {
@@ -71,33 +96,47 @@ public class Partners {
 
     /** All to whom an organisation can ship: its own partners, its brands, and the partners that those let it see. */
     public List<Addressee> addressees(OrganisationId self) {
-        List<Addressee> all = partnerships.lasting(self).stream()
+        return search(self, "", Integer.MAX_VALUE);
+    }
+
+    /** The first of them that a {@linkplain PartnerDirectory#search search} finds. */
+    public List<Addressee> search(OrganisationId self, String text, int countMax) {
+        List<Party> parties = partnerships.lasting(self);
+        PartnerDirectory own = directory(self);
+        PartnerDirectory others = new PartnerDirectory(parties.stream()
+                .filter(party -> !party.tenant().equals(self))
                 .flatMap(party -> receivers(self, party.tenant()).stream())
                 .distinct()
-                .toList();
-        Function<String, PartnershipState> states =
-                partnerships.states(all.stream().map(Addressee::party).toList());
-        return all.stream()
-                .filter(one -> states.apply(one.party()) != PartnershipState.ENDED)
-                .toList();
+                .map(one -> new PartnerEntry(one.party(), one.name(), "", PartnerDetails.NONE))
+                .toList());
+        return lasting(Stream.concat(own.search(text), others.search(text)).iterator(), countMax);
+    }
+
+    private List<Addressee> lasting(Iterator<PartnerEntry> candidates, int countMax) {
+        List<Addressee> found = new ArrayList<>();
+        while (candidates.hasNext() && found.size() < countMax) {
+            List<Addressee> some = new ArrayList<>();
+            while (candidates.hasNext() && some.size() < Math.min(STATES_PER_QUERY_MAX, countMax - found.size())) {
+                some.add(candidates.next().asAddressee());
+            }
+            Function<String, PartnershipState> states = partnerships.states(some.stream().map(Addressee::party).toList());
+            some.stream().filter(one -> states.apply(one.party()) != PartnershipState.ENDED).forEach(found::add);
+        }
+        return found;
     }
 
     /** The same for the goods of one brand, with former partners, so that a refusal can say why. */
     public List<Addressee> receivers(OrganisationId self, OrganisationId brand) {
         if (brand.equals(self)) {
-            List<Addressee> own = all(self).stream()
-                    .map(partner -> new Addressee(partner.partyId(), partner.name()))
-                    .toList();
+            PartnerDirectory own = directory(self);
             // the brands for which it works may take its goods as parts
             return Stream.concat(
-                            own.stream(),
+                            own.all().stream().map(PartnerEntry::asAddressee),
                             partnerships.lasting(self).stream()
                                     .map(Party::tenant)
                                     .filter(other -> !other.equals(self))
                                     .flatMap(this::asAddressee)
-                                    .filter(customer -> own.stream()
-                                            .noneMatch(one ->
-                                                    Spelling.fold(one.name()).equals(Spelling.fold(customer.name())))))
+                                    .filter(customer -> own.named(customer.name()).isEmpty()))
                     .toList();
         }
         return Stream.concat(addressees(self, brand).stream(), asAddressee(brand))
@@ -114,17 +153,18 @@ public class Partners {
     /** Whether goods may go from one party to another: within one brand, and between two of its partners only if one sees the other. */
     public boolean mayShip(Party from, String toParty) {
         OrganisationId brand = from.tenant();
-        return organisations
-                .partyById(toParty)
-                .filter(to -> to.tenant().equals(brand) && !organisations.hasEnded(to.organisation()))
-                .filter(to -> from.organisation().equals(brand)
-                        || to.organisation().equals(brand)
-                        || to.id().equals(from.id())
+        Optional<Party> to = organisations.partyById(Sql.ascii(toParty));
+        // a listed partner has no row among the platform's parties
+        boolean ofBrand = to.map(found -> found.tenant().equals(brand) && !organisations.hasEnded(found.organisation()))
+                .orElseGet(() -> isPartner(brand, toParty));
+        return ofBrand
+                && (from.organisation().equals(brand)
+                        || to.filter(found -> found.organisation().equals(brand)).isPresent()
+                        || toParty.equals(from.id())
                         || databases.of(
                                 brand,
                                 session -> seen(session, from.id()).contains(toParty)
-                                        || seen(session, toParty).contains(from.id())))
-                .isPresent();
+                                        || seen(session, toParty).contains(from.id())));
     }
 
     public boolean lasts(Party party) {
@@ -134,7 +174,8 @@ public class Partners {
     /** Whether neither's partnership has ended. */
     public boolean bothLast(Party from, String toParty) {
         return partnerships.lasts(from)
-                && organisations.partyById(toParty).filter(partnerships::lasts).isPresent();
+                && organisations.partyById(toParty).map(partnerships::lasts)
+                        .orElseGet(() -> isPartner(from.tenant(), toParty) && !partnerships.hasEnded(toParty));
     }
 
     /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
@@ -150,12 +191,15 @@ public class Partners {
 
     /** @param parent the party of the partner that admitted it, or "" */
     public void add(OrganisationId brand, String partyId, String name, String parent, long now) {
-        databases.of(brand, session -> {
-            if (session.find(Partner.class, partyId) == null) {
-                session.persist(new Partner(partyId, name, parent, now));
-            }
+        addMissing(brand, List.of(new PartnerEntry(partyId, name, parent, PartnerDetails.NONE)), now);
+        organisations.partyById(partyId).ifPresent(partnerships::begin);
+    }
+
+    /** For partners without organisations; repeatable. */
+    public void addMissing(OrganisationId brand, List<PartnerEntry> entries, long now) {
+        databases.inTransaction(brand, () -> {
+            repository.addMissing(entries, now);
             return true;
         });
-        organisations.partyById(partyId).ifPresent(partnerships::begin);
     }
 }

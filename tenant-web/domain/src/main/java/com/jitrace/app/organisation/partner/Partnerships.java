@@ -108,13 +108,23 @@ public class Partnerships implements PartyFilter {
 
     /** Without the cache, for work that follows a change which another web node may have made. */
     public PartnershipState newestState(Party partner) {
+        return newestState(partner.id());
+    }
+
+    /** The same by the id of its party. */
+    public PartnershipState newestState(String party) {
         return databases
-                .control(session -> stored(session, List.of(partner.id())))
-                .getOrDefault(partner.id(), StoredState.NEW)
+                .control(session -> stored(session, List.of(party)))
+                .getOrDefault(party, StoredState.NEW)
                 .state();
     }
 
-    /** Those of many partners' parties, in one query. */
+    /** For a partner's party, also a listed one. */
+    public boolean hasEnded(String party) {
+        return states(List.of(party)).apply(party) == PartnershipState.ENDED;
+    }
+
+    /** Those of many partners' parties, in one query. A listed partner that has never ended reads as offered. */
     public Function<String, PartnershipState> states(List<String> parties) {
         Map<String, StoredState> stored = databases.readControl(session -> stored(session, parties));
         return party -> stored.getOrDefault(party, StoredState.NEW).state();
@@ -145,10 +155,16 @@ public class Partnerships implements PartyFilter {
 
     /** Makes a new offer, if this is a party of the brand whose partnership has ended. */
     public void offerAgain(OrganisationId brand, String party) {
-        organisations
-                .partyById(Sql.ascii(party))
-                .filter(found -> found.tenant().equals(brand) && !lasts(found))
-                .ifPresent(ended -> change(ended, afterOffer(ended), false));
+        Optional<Party> found = organisations.partyById(Sql.ascii(party));
+        found.filter(one -> one.tenant().equals(brand) && !lasts(one)).ifPresent(ended -> change(ended, afterOffer(ended), false));
+        if (found.isEmpty() && isInDirectory(brand, party) && hasEnded(party)) {
+            databases.control(session -> store(session, party, PartnershipState.ACTIVE));
+            publish(brand, party, PartnershipState.ACTIVE, false);
+        }
+    }
+
+    private boolean isInDirectory(OrganisationId brand, String party) {
+        return databases.read(brand, session -> new PartnerRows(session).name(party).isPresent());
     }
 
     /** A partner without accounts has no data, and nobody who could accept. */
@@ -177,10 +193,10 @@ public class Partnerships implements PartyFilter {
                                     "SELECT state FROM partnership WHERE party_id = ? FOR UPDATE", party.id())
                             .texts(session);
                     return !locked.contains(PartnershipState.ENDED.name())
-                            && store(session, party, PartnershipState.ACTIVE);
-                });
+                            && store(session, party.id(), PartnershipState.ACTIVE);
+ });
         if (accepted) {
-            publish(party, PartnershipState.ACTIVE, true);
+            publish(party.tenant(), party.id(), PartnershipState.ACTIVE, true);
         }
     }
 
@@ -191,28 +207,36 @@ public class Partnerships implements PartyFilter {
         }
     }
 
-    private void change(Party party, PartnershipState state, boolean byPartner) {
-        databases.control(session -> store(session, party, state));
-        publish(party, state, byPartner);
+    /** The same for a listed partner of this brand. It has had no offer to accept, so its history counts if it signs in later. */
+    public void endListed(OrganisationId brand, String party) {
+        if (!hasEnded(party)) {
+            databases.control(session -> store(session, party, PartnershipState.ACTIVE) && store(session, party, PartnershipState.ENDED));
+            publish(brand, party, PartnershipState.ENDED, false);
+        }
     }
 
-    private static boolean store(Session control, Party party, PartnershipState state) {
+    private void change(Party party, PartnershipState state, boolean byPartner) {
+        databases.control(session -> store(session, party.id(), state));
+        publish(party.tenant(), party.id(), state, byPartner);
+    }
+
+    private static boolean store(Session control, String party, PartnershipState state) {
         boolean unaccepted = state != PartnershipState.ACTIVE;
         Sql.of(
                         "INSERT INTO partnership (party_id, state, never_accepted) VALUES (?) ON DUPLICATE KEY UPDATE state = ?, never_accepted = never_accepted AND ?",
-                        List.of(party.id(), state.name(), unaccepted),
+                        List.of(party, state.name(), unaccepted),
                         state.name(),
                         unaccepted)
                 .execute(control);
         return true;
     }
 
-    private void publish(Party party, PartnershipState state, boolean byPartner) {
-        databases.of(party.tenant(), session -> {
+    private void publish(OrganisationId brand, String party, PartnershipState state, boolean byPartner) {
+ databases.of(brand, session -> {
             if (state != PartnershipState.ACTIVE) {
-                new PartnerRows(session).setReadsCodes(List.of(party.id()), false);
+                new PartnerRows(session).setReadsCodes(List.of(party), false);
             }
-            events.publish(session, new PartnershipChanged(ids.next(), party.id(), state, byPartner));
+            events.publish(session, new PartnershipChanged(ids.next(), party, state, byPartner));
             return true;
         });
     }

@@ -1,4 +1,4 @@
-/** A brand's directory of its partners: their names, and which of them can see each other as addressees.
+/** A brand's directory of its partners: their names and details, and which of them can see each other as addressees.
  *
  * <p>governance admits a party → <b>partner</b> → pages of movements
  */
@@ -6,3 +6,4 @@
 package com.jitrace.app.organisation.partner;
 
 import org.jspecify.annotations.NullMarked;
+

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.importing.ImportRun;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -54,16 +54,16 @@ public class ManagingSites {
 
     /** For trying changes without storing them. */
     SiteChanges draft() {
-        List<Partner> known = partners.all(unitOfWork.user().organisation());
+        PartnerDirectory known = partners.directory(unitOfWork.user().organisation());
         return unitOfWork.inOwnDatabase(session -> draft(session, known));
     }
 
-    private SiteChanges draft(Session session, List<Partner> known) {
+    private SiteChanges draft(Session session, PartnerDirectory known) {
         return new SiteChanges(new SiteRows(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
     }
 
     ListOutcome change(Consumer<SiteChanges> forms, ImportRun run) {
-        List<Partner> known = partners.all(unitOfWork.user().organisation());
+        PartnerDirectory known = partners.directory(unitOfWork.user().organisation());
         return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
             // two uploads of one file take turns, so that the second finds the sites of the first
             Sql.of("INSERT INTO console_zone (id, zone) VALUES (1, '') ON DUPLICATE KEY UPDATE id = id")

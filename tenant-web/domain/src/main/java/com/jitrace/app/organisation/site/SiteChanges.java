@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.geo.TypedPlace;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class SiteChanges {
     private static final int FAULTS_WITH_CHOICES_MAX = 100;
 
     private final Supplier<String> newId;
-    private final Map<String, String> partiesByName = new HashMap<>();
+    
     private final Map<String, Set<String>> idsByKey = new HashMap<>();
     private final Map<String, Site> byGln = new HashMap<>();
     private final Map<String, Site> byId = new HashMap<>();
@@ -36,18 +36,14 @@ final class SiteChanges {
     private final Map<String, Integer> lines = new LinkedHashMap<>();
     private final List<Site> changed = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
-    private final Map<String, String> partnerNames = new HashMap<>();
+    private final PartnerDirectory partners;
     private int added;
 
     /** @param known those that the organisation can edit */
-    SiteChanges(List<Site> known, List<Partner> partners, Supplier<String> newId) {
+    SiteChanges(List<Site> known, PartnerDirectory partners, Supplier<String> newId) {
         this.newId = newId;
         known.forEach(this::remember);
-        for (Partner partner : partners) {
-            partiesByName.put(Spelling.fold(partner.name()), partner.partyId());
-            partiesByName.put(partner.partyId(), partner.partyId());
-            partnerNames.put(partner.partyId(), partner.name());
-        }
+        this.partners = partners;
     }
 
     private void remember(Site site) {
@@ -137,19 +133,20 @@ final class SiteChanges {
 
     /** "" for an own site. */
     String partnerOf(Site site) {
-        return partnerNames.getOrDefault(site.party(), site.party());
+        return partners.find(site.party()).map(PartnerEntry::name).orElse(site.party());
     }
 
     private Optional<Site> read(int line, SiteForm form) {
         List<FieldFault> found = form.faults();
         Optional<Place> place = places.computeIfAbsent(
                 form.place(), typed -> typed.certain().map(region -> new Place(region, typed.recordedCity())));
-        String party = form.partner().isEmpty() ? "" : partiesByName.get(Spelling.fold(form.partner()));
+        List<PartnerEntry> meant = partners.called(form.partner());
+        String party = form.partner().isEmpty() ? "" : meant.size() == 1 ? meant.getFirst().party() : null;
         if (place.isEmpty()) {
             found.add(placeFault(form));
         }
         if (party == null) {
-            found.add(FieldFault.of("partner", "sites.partner-bad", form.partner()));
+            found.add(FieldFault.of("partner", meant.isEmpty() ? "sites.partner-bad" : "tiers.file-unclear", form.partner()));
         }
         found.forEach(fault -> faults.add(fault.inLine(line)));
         return party == null || !found.isEmpty()

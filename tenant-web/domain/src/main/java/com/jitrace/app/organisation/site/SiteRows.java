@@ -23,8 +23,8 @@ public record SiteRows(Session session) {
     }
 
     /** The number of open sites of each partner. */
-    public Map<String, Long> countsByPartner() {
-        return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 GROUP BY party")
+    public Map<String, Long> countsByPartner(Sql condition) {
+ return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
                 .sums(session);
     }
 

@@ -91,6 +91,17 @@ public class Organisations {
         return registered;
     }
 
+    /** Creates a partner for which {@link #prepare} was called; repeatable. The name gets a suffix, so that it occupies nobody's. */
+    public Organisation admitPartner(OrganisationId id, String name) {
+        return databases.control(session -> Optional.ofNullable(session.find(Organisation.class, id.value()))
+                .orElseGet(() -> {
+                    Organisation partner = new Organisation(id, Organisation.Kind.PARTNER, name, null, "", clock.millis());
+                    partner.freeName();
+                    session.persist(partner);
+                    return partner;
+                }));
+    }
+
     /** Creates an id and a database for an organisation that is to be admitted later. */
     public OrganisationId prepare() {
         OrganisationId id = OrganisationId.random(random);

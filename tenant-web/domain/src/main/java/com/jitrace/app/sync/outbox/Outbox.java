@@ -104,10 +104,12 @@ public class Outbox {
 
     /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
     public long addAgain(Session session, OrganisationId organisation, String partyId, Statement statement) {
-        return store(
-                session,
-                organisation,
-                new OutboxRow(partyId, statement.type(), List.of(statement), "", clock.millis()),
+        return addAgain(session, organisation, partyId, List.of(statement));
+    }
+
+    /** The same for several of one type. */
+    public long addAgain(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
+        return store(session, organisation, new OutboxRow(partyId, statements.getFirst().type(), statements, "", clock.millis()),
                 WaitLimits.USUAL);
     }
 

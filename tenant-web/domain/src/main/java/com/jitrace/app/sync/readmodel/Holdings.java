@@ -28,6 +28,11 @@ public final class Holdings {
                         .andIf(!ref.isEmpty(), "ref = ?", Sql.ascii(ref)));
     }
 
+    /** The parties to which goods are on their way, for {@code IN (?)}. */
+    public static Sql addressees() {
+        return Sql.of("SELECT addressee FROM (SELECT DISTINCT addressee FROM rm_holding) addressees");
+    }
+
     /** The rows {@code to_party, regions} of all authorisations, also of those that have ended. */
     public static Sql territories() {
         return Sql.of("SELECT to_party, regions FROM rm_authorisation");

@@ -88,6 +88,18 @@ public class ReadModel {
                 .list();
     }
 
+    /** Those that some parties were given. */
+    public List<CertifiedAuthorisation> authorisationsOfAny(Session session, List<String> parties) {
+        return session.createQuery("from CertifiedAuthorisation a where a.toParty in (:parties)", CertifiedAuthorisation.class)
+                .setParameterList("parties", parties)
+                .list();
+    }
+
+    /** A value that changes with each block that changes licences, authorisations or recalls. */
+    public static Sql rightsHeight() {
+        return Sql.of("(SELECT rights_height FROM rm_cursor)");
+    }
+
     /** A condition: the organisation knows an authorisation for this act, in force or not. */
     public static Sql anyAuthorisationFor(String act) {
         return Sql.of("EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE ?)", Sql.containing(act));

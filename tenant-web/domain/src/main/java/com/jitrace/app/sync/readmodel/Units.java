@@ -42,6 +42,11 @@ public record Units(Session session) {
                 .list();
     }
 
+    /** The units that are on their way to a party. */
+    public List<PackedUnit> onTheWayTo(String party) {
+        return findAll(Sql.of("SELECT id FROM rm_unit WHERE addressee = ?", party).texts(session));
+    }
+
     /** Unknown ones are left out. */
     public List<PackedUnit> findAll(List<String> ids) {
         return session.findMultiple(PackedUnit.class, ids).stream()

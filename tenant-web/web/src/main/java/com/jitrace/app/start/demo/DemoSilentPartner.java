@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.Preset;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,7 +56,7 @@ class DemoSilentPartner {
     String partner(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
         return partners.all(brand).stream()
                 .filter(known -> known.name().equals(name))
-                .map(Partner::partyId)
+                .map(PartnerEntry::party)
                 .findFirst()
                 .orElseGet(() -> admit(brand, name, places, done));
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Sites;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the partner that another system's customer is, by GLN, by name, or by the route's list of customer numbers. */
+/** Finds the partner that another system's customer is, by GLN, name or number, or by the route's list of customer numbers. */
 @ApplicationScoped
 class DeliveryCustomers {
     private final Partners partners;
@@ -45,9 +46,12 @@ class DeliveryCustomers {
 
     private List<String> called(String name, List<Partners.Addressee> receivers, OrganisationId brand) {
         String party = name.matches("[0-9]{13}") ? sites.partnerAt(brand, name).orElse(name) : name;
+        String folded = Spelling.fold(name);
+        String number = PartnerDirectory.numberKey(name);
         return receivers.stream()
                 .filter(receiver -> receiver.party().equals(party)
-                        || Spelling.fold(receiver.name()).equals(Spelling.fold(name)))
+                        || PartnerDirectory.numberKey(receiver.number()).equals(number)
+                        || Spelling.fold(receiver.name()).equals(folded))
                 .map(Partners.Addressee::party)
                 .toList();
     }

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.layout.HomePage;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GoodsChoices {
-    private @Nullable List<Partners.Addressee> addressees;
+    private @Nullable List<Partners.Addressee> firstAddressees;
 
     private final Partners partners;
     private final NumberingUnits numbering;
@@ -39,7 +40,7 @@ public class GoodsChoices {
     /** What this person can record for chosen rows. */
     public List<String> rowActs() {
         return Stream.of("ship", "receive", "sell", "release", "pack")
-                .filter(act -> !act.equals("ship") || !addressees().isEmpty())
+                .filter(act -> !act.equals("ship") || !firstAddressees().isEmpty())
                 .filter(act -> !act.equals("release") || home.isReleasing())
                 .toList();
     }
@@ -49,12 +50,18 @@ public class GoodsChoices {
         return Stream.concat(rowActs().stream(), Stream.of("unpack", "return")).toList();
     }
 
-    /** The addressees to which this organisation can ship, by name. */
-    public List<Partners.Addressee> addressees() {
-        if (addressees == null) {
-            addressees = partners.addressees(user.required().organisation());
+    /** Enough of them to tell none from one and from several. */
+    public List<Partners.Addressee> firstAddressees() {
+        if (firstAddressees == null) {
+            firstAddressees = partners.search(user.required().organisation(), "", 2);
         }
-        return addressees;
+        return firstAddressees;
+    }
+
+    /** The addressees to which this organisation can ship, found by name or number. */
+    public ChoiceSource addressees() {
+        return (typed, countMax) -> ChoiceSource.labels(
+                partners.search(user.required().organisation(), typed, countMax).stream(), Partners.Addressee::party, Partners.Addressee::label);
     }
 
     /** Whether the brand can create an SSCC for a new unit. */

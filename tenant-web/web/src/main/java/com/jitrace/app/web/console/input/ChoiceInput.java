@@ -7,6 +7,7 @@ import jakarta.faces.component.UISelectItems;
 import jakarta.faces.context.FacesContext;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tag {@code j:choice}: one of many products or partners, which its {@code f:selectItems} names. They are read only when the user types or has
+ * The tag {@code j:choice}: one of many products or partners, which its {@code f:selectItems} or its {@code source} names. They are read only when the user types or has
  * chosen one, and the page does not carry them.
  */
 public class ChoiceInput extends SuggestingInput {
     private static final String CHOICE = "suggested";
     private static final int SUGGESTIONS_MAX = 30;
 
-    private @Nullable Map<String, String> labels;
+    private final Map<String, String> shown = new HashMap<>();
+ private @Nullable Map<String, String> labels;
 
     public ChoiceInput() {
         setVar(CHOICE);
@@ -34,13 +36,34 @@ public class ChoiceInput extends SuggestingInput {
     /** A pasted id finds its choice too. */
     @Override
     public List<String> suggest(String typed) {
+        Map<String, String> found = source().find(typed, SUGGESTIONS_MAX + 1);
+        shown.putAll(found);
+        return List.copyOf(found.keySet());
+    }
+
+    private ChoiceSource source() {
+        return getAttributes().get("source") instanceof ChoiceSource source ? source : this::amongItems;
+    }
+
+    private Map<String, String> amongItems(String typed, int countMax) {
+        if (labels().containsKey(typed)) {
+            return Map.of(typed, labels().getOrDefault(typed, ""));
+        }
         SearchWords wanted = SearchWords.of(typed);
-        return labels().entrySet().stream()
-                .filter(one -> one.getKey().equals(typed) || wanted.areIn(one.getValue()))
+        Map<String, String> found = new LinkedHashMap<>();
+        labels().entrySet().stream()
+                .filter(one -> wanted.areIn(one.getValue()))
                 .sorted(Comparator.comparing(one -> !one.getValue().equalsIgnoreCase(typed)))
-                .map(Map.Entry::getKey)
-                .limit(SUGGESTIONS_MAX + 1L)
-                .toList();
+                .limit(countMax)
+                .forEach(one -> found.put(one.getKey(), one.getValue()));
+        return found;
+    }
+
+    private boolean isChoice(String key) {
+        if (!shown.containsKey(key)) {
+            shown.putAll(source().find(key, 1));
+        }
+        return shown.containsKey(key);
     }
 
     @Override
@@ -52,17 +75,17 @@ public class ChoiceInput extends SuggestingInput {
     public String getItemValue() {
         String key = Objects.toString(
                 getFacesContext().getExternalContext().getRequestMap().get(CHOICE), "");
-        return !key.isEmpty() && labels().containsKey(key) ? key : "";
+        return !key.isEmpty() && isChoice(key) ? key : "";
     }
 
     @Override
     public String getItemLabel() {
-        return getItemValue().isEmpty() ? "" : labels().getOrDefault(getItemValue(), "");
+        return getItemValue().isEmpty() ? "" : shown.getOrDefault(getItemValue(), "");
     }
 
     @Override
     protected void validateValue(FacesContext context, Object key) {
-        if (!isEmpty(key) && !labels().containsKey(key.toString())) {
+        if (!isEmpty(key) && !isChoice(key.toString())) {
             InputTexts.refuse(context, this, "input.no-choice");
         }
     }

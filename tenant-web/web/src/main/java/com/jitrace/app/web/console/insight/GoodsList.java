@@ -107,12 +107,12 @@ public class GoodsList {
 
     public List<FilterOption> holders() {
         if (holders == null) {
+ List<String> own = names.ownParties();
             holders = Stream.concat(
                             Stream.of(new FilterOption(GoodsFilter.SELF, shell.say("insight.you"))),
-                            sorted(names.parties().entrySet().stream()
-                                            .filter(one -> !names.ownParties().contains(one.getKey()))
-                                            .map(one -> new FilterOption(one.getKey(), one.getValue())))
-                                    .stream())
+                            names.parties().entrySet().stream()
+                                    .filter(one -> !own.contains(one.getKey()))
+                                    .map(one -> new FilterOption(one.getKey(), one.getValue())))
                     .toList();
         }
         return holders;

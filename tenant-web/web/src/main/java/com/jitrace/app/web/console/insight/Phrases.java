@@ -45,7 +45,7 @@ public class Phrases {
     public String party(String id) {
         return id.isEmpty()
                 ? shell.organisation()
-                : names.parties().getOrDefault(id, shell.say("insight.other-partner"));
+                : names.party(id).orElseGet(() -> shell.say("insight.other-partner"));
     }
 
     /** The names of these batches' products, by the batch. */

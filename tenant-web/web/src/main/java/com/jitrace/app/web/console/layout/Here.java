@@ -40,11 +40,10 @@ public class Here {
             "page",
             "columns",
             "kind",
-            "partner",
-            "step",
+            "partner", "who", "step",
             "transport");
 
-    private static final List<String> FILTERS = List.of("q", "product", "with", "place", "state", "kind", "partner");
+    private static final List<String> FILTERS = List.of("q", "product", "with", "place", "state", "kind", "partner", "who");
     /** The state of a page's further lists. */
     private static final Pattern OF_LIST = Pattern.compile("[a-z]{1,20}\\.(q|sort|page|columns)");
 

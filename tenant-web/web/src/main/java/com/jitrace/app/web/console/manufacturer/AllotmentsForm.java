@@ -2,12 +2,10 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AllotmentsForm {
     private final Allotting allotting;
-    private final Partners partners;
+    
     private final CurrentUser user;
     private final Shell shell;
     private String party = "";
@@ -29,9 +27,9 @@ public class AllotmentsForm {
     private String sources = "";
 
     @Inject
-    AllotmentsForm(Allotting allotting, Partners partners, CurrentUser user, Shell shell) {
+    AllotmentsForm(Allotting allotting,  CurrentUser user, Shell shell) {
         this.allotting = allotting;
-        this.partners = partners;
+        
         this.user = user;
         this.shell = shell;
     }
@@ -68,12 +66,6 @@ public class AllotmentsForm {
     /** Whether the user can grant codes. */
     public boolean isAdmin() {
         return user.required().has(Role.BRAND_ADMIN);
-    }
-
-    public List<SelectItem> suppliers() {
-        return partners.all(user.required().organisation()).stream()
-                .map(one -> new SelectItem(one.partyId(), one.name()))
-                .toList();
     }
 
     public List<Allotting.Row> allotments() {

@@ -9,13 +9,13 @@ import com.jitrace.app.governance.tier.Patron;
 import com.jitrace.app.governance.tier.Patrons;
 import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,8 @@ public class AdmissionForm {
     private final AdmittingPartners admitting;
     private final ListMessages messages;
     private final Shell shell;
-    private String under = "";
+    private final PartnerDetailsFields details = new PartnerDetailsFields();
+ private String under = "";
     private String name = "";
     private String login = "";
     private String reference = "";
@@ -79,7 +80,7 @@ public class AdmissionForm {
         if (patrons().isEmpty()) {
             return askOperators();
         }
-        return switch (admitting.admit(under, new PartnerForm(name, login, reference, kind, places, days, admits))) {
+        return switch (admitting.admit(under, new PartnerForm(name, login, reference, kind, places, days, admits, details.details()))) {
             case AdmittingPartners.NotAdmitted not -> messages.refuse(not.faults());
             case AdmittingPartners.Admitted admitted ->
                 admitted.token().isPresent()
@@ -108,13 +109,9 @@ public class AdmissionForm {
                 .toList();
     }
 
-    public @Nullable String renew(String party) {
-        Optional<String> token = admitting.renewLink(party);
-        return token.isPresent() ? show(token.get()) : shell.refuse(shell.say("tiers.no-link"));
-    }
-
     private @Nullable String show(String token) {
         link = shell.site() + "/console/join.xhtml?token=" + token;
+ details.show(PartnerDetails.NONE);
         name = "";
         login = "";
         places = "";
@@ -124,6 +121,15 @@ public class AdmissionForm {
     /** The link for a new partner's first account; shown only in this answer. */
     public String link() {
         return link;
+    }
+
+    /** Only a brand notes details, and only when it admits a partner itself. */
+    public boolean hasDetails() {
+        return patrons().stream().anyMatch(patron -> patron.right().isEmpty());
+    }
+
+    public PartnerDetailsFields getDetails() {
+        return details;
     }
 
     public String getUnder() {

@@ -3,8 +3,11 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.partner.Partner;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -39,7 +42,7 @@ public class PartnerChoices {
     private final ProductList catalogue;
     private final CurrentUser user;
     private final Shell shell;
-    private @Nullable List<Choice> all;
+    private @Nullable PartnerDirectory directory;
 
     @Inject
     PartnerChoices(Partners partners, ProductList catalogue, CurrentUser user, Shell shell) {
@@ -51,13 +54,35 @@ public class PartnerChoices {
 
     public record Choice(String party, String name) {}
 
-    public List<Choice> all() {
-        if (all == null) {
-            all = partners.all(user.required().organisation()).stream()
-                    .map((Partner found) -> new Choice(found.partyId(), found.name()))
-                    .toList();
+    private PartnerDirectory directory() {
+        if (directory == null) {
+            directory = partners.directory(user.required().organisation());
         }
-        return all;
+        return directory;
+    }
+
+    public int count() {
+        return directory().all().size();
+    }
+
+    /** Forms that list so many partners are made only when they are opened. */
+    public boolean isMany() {
+        return count() > ListQuery.PAGE_ROWS_MAX;
+    }
+
+    public List<Choice> all() {
+        return directory().all().stream().map(entry -> new Choice(entry.party(), entry.asAddressee().label())).toList();
+    }
+
+    /** The brand's partners, found by name or number. */
+    public ChoiceSource source() {
+        return (typed, countMax) -> ChoiceSource.labels(
+                directory().search(typed).limit(countMax), PartnerEntry::party, entry -> entry.asAddressee().label());
+    }
+
+    /** A partner's name, with its number; "" for others. */
+    public String label(String party) {
+        return directory().find(party).map(entry -> entry.asAddressee().label()).orElse("");
     }
 
     public List<Choice> presets() {

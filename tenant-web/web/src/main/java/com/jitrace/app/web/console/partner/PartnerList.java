@@ -8,9 +8,9 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Lists what each partner is allowed. */
 @Named
@@ -19,7 +19,7 @@ public class PartnerList {
     private final Authorising authorising;
     private final ListingProducts listing;
     private final Phrases phrases;
-    private @Nullable List<Row> rows;
+    private final Map<String, List<Row>> byParty = new HashMap<>();
 
     @Inject
     PartnerList(Authorising authorising, ListingProducts listing, Phrases phrases) {
@@ -36,31 +36,21 @@ public class PartnerList {
     public record Row(String id, String party, String to, String sentence, String state) {}
 
     public List<Row> of(String party) {
-        return authorisations().stream()
-                .filter(row -> row.party().equals(party))
+        return byParty.computeIfAbsent(party, first -> rows(party.isEmpty() ? authorising.all() : authorising.of(party)));
+    }
+
+    private List<Row> rows(List<CertifiedAuthorisation> given) {
+        Map<String, String> goods = listing.names(given.stream().flatMap(auth -> auth.products().stream()).distinct().toList());
+        return given.stream()
+                .sorted(Comparator.comparingLong(CertifiedAuthorisation::from).thenComparing(CertifiedAuthorisation::id))
+                .map(auth -> row(auth, goods))
+                .sorted(Comparator.comparing(Row::to))
                 .toList();
     }
 
-    private List<Row> authorisations() {
-        if (rows == null) {
-            List<CertifiedAuthorisation> given = authorising.all();
-            Map<String, String> goods = listing.names(given.stream()
-                    .flatMap(auth -> auth.products().stream())
-                    .distinct()
-                    .toList());
-            rows = given.stream()
-                    .map(auth -> row(auth, goods))
-                    .sorted(Comparator.comparing(Row::to))
-                    .toList();
-        }
-        return rows;
-    }
-
-    /** Authorisations that can be revoked. */
-    public List<Row> revocable() {
-        return authorisations().stream()
-                .filter(row -> row.state().equals("in-force") || row.state().equals("later"))
-                .toList();
+    /** The authorisations of a partner that can be revoked; those of all for "". */
+    public List<Row> revocable(String party) {
+        return of(party).stream().filter(row -> row.state().equals("in-force") || row.state().equals("later")).toList();
     }
 
     private Row row(CertifiedAuthorisation auth, Map<String, String> goods) {

@@ -66,7 +66,7 @@ public class PartnersPage {
         Set<String> allowed = new HashSet<>(acts);
         Preset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
         Optional<Long> begin = begin();
-        boolean known = choices.all().stream().anyMatch(choice -> choice.party().equals(partner));
+        boolean known = !choices.label(partner).isEmpty();
         boolean goods = choices.productChoices().stream()
                 .map(PartnerChoices.Choice::party)
                 .collect(Collectors.toSet())

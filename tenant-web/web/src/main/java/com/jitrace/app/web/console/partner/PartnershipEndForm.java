@@ -3,13 +3,17 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.tier.EndingPartnerships;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.SearchWords;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a partnership after the partner's name was typed as a confirmation. */
@@ -61,12 +65,17 @@ public class PartnershipEndForm {
         return ending.ownParty(here.text("partner"));
     }
 
-    /** Those of the partners that can take the stock over. */
-    public List<ListingTiers.TierRow> receivers(List<ListingTiers.TierRow> all) {
-        return all.stream()
-                .filter(row ->
-                        row.ofOwnBrand() && row.isAuthorised() && !concerned().contains(row))
-                .toList();
+    /** Who can get the stock: the brand, or a partner that is authorised. */
+    public ChoiceSource receivers() {
+        return (typed, countMax) -> {
+            Map<String, String> found = new LinkedHashMap<>();
+            if (typed.isEmpty() || typed.equals(ownParty()) || SearchWords.of(typed).areIn(shell.say("tiers.to-us"))) {
+                found.put(ownParty(), shell.say("tiers.to-us"));
+            }
+            ending.receivers(here.text("partner"), typed, countMax)
+                    .forEach(one -> found.put(one.party(), shell.say("tiers.to-partner", one.label())));
+            return found;
+        };
     }
 
     public @Nullable String end() {

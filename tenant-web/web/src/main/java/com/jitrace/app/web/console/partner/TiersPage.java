@@ -3,22 +3,22 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.console.list.Trees;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.primefaces.model.TreeNode;
 
-/** Shows the partners as a tree. */
+/** Shows the partners as a list, and their tiers as a tree. */
 @Named
 @RequestScoped
 public class TiersPage {
@@ -26,7 +26,7 @@ public class TiersPage {
     private final Phrases phrases;
     private final Here here;
     private final Shell shell;
-    private @Nullable List<ListingTiers.TierRow> all;
+    private @Nullable List<ListingTiers.TierRow> opened;
     private @Nullable TreeNode<ListingTiers.TierRow> tree;
     private final CurrentUser user;
 
@@ -39,23 +39,14 @@ public class TiersPage {
         this.shell = shell;
     }
 
-    public List<ListingTiers.TierRow> all() {
-        if (all == null) {
-            all = tiers.all();
-        }
-        return all;
+    public RowSource<ListingTiers.TierRow> rows() {
+        return tiers::page;
     }
 
     /** The partners that have partners of their own, with those. */
     public TreeNode<ListingTiers.TierRow> tree() {
         if (tree == null) {
-            Set<String> parents =
-                    all().stream().map(ListingTiers.TierRow::parent).collect(Collectors.toSet());
-            tree = Trees.of(
-                    all().stream()
-                            .filter(row -> row.level() > 1 || parents.contains(row.party()))
-                            .toList(),
-                    ListingTiers.TierRow::level);
+            tree = Trees.of(tiers.inTiers(), ListingTiers.TierRow::level);
         }
         return tree;
     }
@@ -64,15 +55,20 @@ public class TiersPage {
     public String position(ListingTiers.TierRow row) {
         return Stream.of(
                         row.brand().equals(shell.organisation()) ? "" : shell.say("tiers.for", row.brand()),
-                        all().stream()
-                                .filter(one -> one.party().equals(row.parent()))
-                                .map(one -> shell.say("tiers.below", one.name()))
-                                .findFirst()
-                                .orElse(""),
+row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
                         row.receipts() == ListingTiers.Receipts.RECORDED
                                 ? ""
                                 : shell.say("tiers.receipts." + row.receipts()),
                         row.admitsOthers() ? shell.say("tiers.admits-short") : "")
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    /** What the brand has noted about it, in one line. */
+    public String details(ListingTiers.TierRow row) {
+        PartnerDetails noted = row.details();
+        return Stream.of(noted.number(), noted.contact(), noted.phone(), noted.address(),
+                        noted.salesperson().isEmpty() ? "" : shell.say("partners.salesperson-is", noted.salesperson()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
@@ -94,13 +90,9 @@ public class TiersPage {
 
     /** The partner in the address, if it is one of the brand's own. */
     public List<ListingTiers.TierRow> opened() {
-        return all().stream()
-                .filter(row -> row.ofOwnBrand() && row.party().equals(here.text("partner")))
-                .toList();
-    }
-
-    /** Forms that list so many partners are made only when they are opened. */
-    public boolean isMany() {
-        return all().size() > ListQuery.PAGE_ROWS_MAX;
+        if (opened == null) {
+            opened = tiers.branch(here.text("partner")).stream().limit(1).filter(ListingTiers.TierRow::ofOwnBrand).toList();
+        }
+        return opened;
     }
 }

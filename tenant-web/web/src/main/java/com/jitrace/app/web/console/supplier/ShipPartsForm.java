@@ -2,17 +2,16 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.console.goods.AdviceForm;
 import com.jitrace.app.web.console.goods.GoodsChoices;
 import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.faces.model.SelectItem;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a supplier ship registered parts to their manufacturer, or to a partner that it may see. */
@@ -41,22 +40,17 @@ public class ShipPartsForm {
         this.shell = shell;
     }
 
-    public List<SelectItem> addressees() {
-        List<SelectItem> all = new ArrayList<>();
-        if (choices.addressees().size() > 1) {
-            all.add(new SelectItem("", shell.say("console.choose")));
-        }
-        choices.addressees().forEach(one -> all.add(new SelectItem(one.party(), one.name())));
-        return all;
+    @PostConstruct
+    void begin() {
+        List<Partners.Addressee> first = choices.firstAddressees();
+        to = first.size() == 1 ? first.getFirst().party() : "";
     }
 
     public @Nullable String ship() {
         if (!parts.isReady()) {
             return null;
         }
-        Optional<SelectItem> known =
-                addressees().stream().filter(one -> one.getValue().equals(to)).findFirst();
-        return to.isEmpty() || known.isEmpty()
+        return to.isEmpty()
                 ? shell.refuse(shell.say("goods.no-addressee"))
                 : outcome.tell(
                         "supplies",

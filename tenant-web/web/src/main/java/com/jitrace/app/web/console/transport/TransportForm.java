@@ -89,7 +89,6 @@ public class TransportForm {
                                 .map(one -> new Partners.Addressee(one.forwarder(), one.forwarderName()))
                                 .stream(),
                         arranging.forwarders().stream())
-                .distinct()
                 .toList();
     }
 

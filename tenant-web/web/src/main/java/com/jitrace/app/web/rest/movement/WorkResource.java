@@ -8,16 +8,21 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** What the app must know of a signed-in person before the network is gone. */
 @Path("work")
@@ -36,9 +41,10 @@ public class WorkResource {
             Optional<List<StepsResource.OfferedStepAnswer>> steps,
 
             @Schema(description = "Present if the caller may record shop visits")
-            Optional<Boolean> visits) {}
+            Optional<Boolean> visits,
+            @Schema(description = "Changes with the receivers") Optional<String> receiversVersion) {}
 
-    public record Receiver(String party, String name) {}
+    public record Receiver(String party, String name, @Schema(description = "The brand's own number for it") Optional<String> number) {}
 
     @Inject
     private CurrentUser user;
@@ -51,16 +57,19 @@ public class WorkResource {
 
     @GET
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
-    public Workplace read(@BeanParam AnswerLanguage language) {
+    public Workplace read(@BeanParam AnswerLanguage language,
+            @Parameter(description = "The receiversVersion that the caller has; while it holds, receivers is empty") @QueryParam("known") @DefaultValue("") String known) {
         SignedIn who = user.required();
+        List<Receiver> receivers = partners.addressees(who.organisation()).stream()
+                .map(one -> new Receiver(one.party(), one.name(), Optional.of(one.number()).filter(number -> !number.isEmpty())))
+                .toList();
+        String version = Hash.over(receivers.toString().getBytes(StandardCharsets.UTF_8)).hex();
         return new Workplace(
                 who.accountId(),
                 who.displayName(),
                 who.organisationName(),
-                partners.addressees(who.organisation()).stream()
-                        .map(one -> new Receiver(one.party(), one.name()))
-                        .toList(),
+                version.equals(known) ? List.of() : receivers,
                 Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())),
-                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)));
+                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)), Optional.of(version));
     }
 }

@@ -45,8 +45,8 @@ public class PartnersResource {
     public record PartnerAnswer(
             @Schema(description = "Its id on the chain, for this brand")
             String party,
-
-            String name) {}
+ String name,
+ @Schema(description = "The brand's own number for it") Optional<String> number) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record PartnerInvitation(
@@ -110,7 +110,7 @@ public class PartnersResource {
     @Operation(operationId = "listPartners", summary = "List the brand's partners")
     public List<PartnerAnswer> all() {
         return partners.all(user.required().organisation()).stream()
-                .map(partner -> new PartnerAnswer(partner.partyId(), partner.name()))
+                .map(partner -> new PartnerAnswer(partner.party(), partner.name(), Optional.of(partner.details().number()).filter(number -> !number.isEmpty())))
                 .toList();
     }
 
@@ -177,9 +177,7 @@ public class PartnersResource {
     @Operation(operationId = "authorisePartner", summary = "Authorise a partner")
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response authorise(@PathParam("party") String party, AuthorisationRequest request) {
-        boolean known = partners.all(user.required().organisation()).stream()
-                .anyMatch(partner -> partner.partyId().equals(party));
-        if (!known) {
+        if (!partners.isPartner(user.required().organisation(), party)) {
             throw Requests.notFound();
         }
         if (request.regions().stream().anyMatch(Divisions::known)) {

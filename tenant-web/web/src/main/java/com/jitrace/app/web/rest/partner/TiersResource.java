@@ -13,11 +13,14 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.IgnoredColumns;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.rest.Submitted;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -74,13 +77,13 @@ public class TiersResource {
             PartnershipState state,
 
             @Schema(description = "Whether its EPCIS events have the codes of its goods")
-            boolean readsCodes) {}
+            boolean readsCodes, Optional<PartnerDetailsBody> details) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record AdmissionRequest(
             Optional<String> name,
 
-            @Schema(description = "The sign-in name of its first account; none for a partner that will record nothing")
+            @Schema(description = "The sign-in name of its first account; without one, the partner is only listed")
             Optional<String> login,
 
             @Schema(description = "The reference of an existing organisation")
@@ -101,7 +104,7 @@ public class TiersResource {
             @Schema(description = "Whether it may admit partners of its own")
             Optional<Boolean> admits,
 
-            @Schema(description = UNDER) Optional<String> under) {}
+            @Schema(description = UNDER) Optional<String> under, Optional<PartnerDetailsBody> details) {}
 
     public record AdmissionAnswer(
             List<Long> submissions,
@@ -111,10 +114,6 @@ public class TiersResource {
             Optional<SecretText> token) {}
 
     public record CodeAccessAsked(String approval) {}
-
-    public record PartnerLink(
-            @Schema(description = "Opens its first account; earlier links end")
-            SecretText token) {}
 
     public record PartnershipEnd(
             @Schema(description = "For a brand: its own party, or the partner that gets the stock")
@@ -139,9 +138,14 @@ public class TiersResource {
     @Operation(
             operationId = "listTiers",
             summary = "List partners as a tree",
-            description = "Each partner is followed by those below it.")
-    public List<TierAnswer> all() {
-        return tiers.all().stream()
+            description = "Each partner is followed by those below it. With q or offset, the answer has up to 50 partners, by name.")
+    public List<TierAnswer> all(
+            @Parameter(description = "Words of a partner's name or details") @QueryParam("q") @DefaultValue("") String text,
+            @Parameter(description = "How many partners to skip") @QueryParam("offset") @DefaultValue("") String offset) {
+        List<ListingTiers.TierRow> rows = text.isEmpty() && offset.isEmpty()
+                ? tiers.all()
+                : tiers.page(new ListQuery(text.strip(), "", false, 1, ListQuery.PAGE_ROWS_MAX, offset.isEmpty() ? 0 : Slice.number("offset", offset, 0))).rows();
+        return rows.stream()
                 .map(row -> new TierAnswer(
                         row.party(),
                         row.name(),
@@ -153,7 +157,7 @@ public class TiersResource {
                         row.items(),
                         row.joined(),
                         row.state(),
-                        row.readsCodes()))
+                        row.readsCodes(), PartnerDetailsBody.of(row.details())))
                 .toList();
     }
 
@@ -170,7 +174,7 @@ public class TiersResource {
                 request.preset(),
                 String.join(";", request.places().orElse(List.of())),
                 request.days().orElse(PartnerForm.USUAL_DAYS),
-                request.admits().orElse(false));
+                request.admits().orElse(false), request.details().map(PartnerDetailsBody::details).orElse(PartnerDetails.NONE));
         return switch (admitting.admit(request.under().orElse(""), form)) {
             case AdmittingPartners.Admitted admitted ->
                 Answers.accepted(
@@ -192,7 +196,7 @@ public class TiersResource {
             operationId = "importPartners",
             summary = "Admit partners from CSV or XLSX",
             description =
-                    "The columns are name, login, kind, places, days and admits. The only id in the answer is that of the job.")
+                    "The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, phone, address and salesperson. The only id in the answer is that of the job.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
             @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,
@@ -200,18 +204,6 @@ public class TiersResource {
             byte[] file) {
         return ListAnswer.of(importing.take(
                 ignored.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
-    }
-
-    @POST
-    @Path("{party}/links")
-    @NeedsScope(Scope.PARTNERS)
-    @Operation(operationId = "renewPartnerLink", summary = "Make a new link for a partner's first account")
-    public PartnerLink link(@PathParam("party") String party) {
-        return admitting
-                .renewLink(party)
-                .map(SecretText::new)
-                .map(PartnerLink::new)
-                .orElseThrow(Requests::notFound);
     }
 
     @POST

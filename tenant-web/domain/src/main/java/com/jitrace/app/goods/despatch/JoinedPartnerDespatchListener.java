@@ -1,0 +1,43 @@
+package com.jitrace.app.goods.despatch;
+
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.ListedPartnerJoined;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Has a brand's despatches to a formerly listed partner compared again, which copies them to its new organisation. */
+@ApplicationScoped
+class JoinedPartnerDespatchListener implements Subscriber {
+    private final Databases databases;
+    private final Events events;
+
+    @Inject
+    JoinedPartnerDespatchListener(Databases databases, Events events) {
+        this.databases = databases;
+        this.events = events;
+    }
+
+    @Override
+    public String name() {
+        return "despatches-of-joined-partners";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(ListedPartnerJoined.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        String party = event.as(ListedPartnerJoined.class).party();
+        return databases.of(brand, session -> {
+            new DespatchRows(session).idsSentTo(party).forEach(id -> events.publish(session, new DespatchChanged(id, "joined")));
+            return Result.DONE;
+        });
+    }
+}

@@ -1,0 +1,59 @@
+package com.jitrace.app.goods.unit;
+
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.partner.ListedPartnerJoined;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Copies the labels of the units that were shipped to a listed partner, once it has an organisation. */
+@ApplicationScoped
+class JoinedPartnerLabelListener implements Subscriber {
+    private static final int PENDING_ROWS_MAX = 200;
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Outbox outbox;
+    private final UnitLabels labels;
+
+    @Inject
+    JoinedPartnerLabelListener(Databases databases, Organisations organisations, Outbox outbox, UnitLabels labels) {
+        this.databases = databases;
+        this.organisations = organisations;
+        this.outbox = outbox;
+        this.labels = labels;
+    }
+
+    @Override
+    public String name() {
+        return "labels-of-joined-partners";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(ListedPartnerJoined.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        String party = event.as(ListedPartnerJoined.class).party();
+        // such a shipment may have been submitted before there was anybody to deliver its labels to
+        boolean pending = databases.read(brand, session -> outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX)).stream()
+                .flatMap(row -> row.statements().stream())
+                .anyMatch(statement -> statement instanceof Ship ship && ship.to().equals(party));
+        databases.read(brand, session -> new Units(session).onTheWayTo(party)).stream()
+                .collect(Collectors.groupingBy(unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
+                .forEach((sender, units) -> organisations.partyById(sender).ifPresent(from -> labels.copy(from.organisation(), units, party)));
+        return pending ? Result.TRY_LATER : Result.DONE;
+    }
+}

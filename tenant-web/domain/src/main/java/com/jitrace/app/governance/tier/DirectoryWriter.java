@@ -1,0 +1,119 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerRepository;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Stores a {@link DirectoryChange}: a brand's in one transaction, with its keys, territories and entries for the chain. */
+@ApplicationScoped
+class DirectoryWriter {
+    static final int LISTED_BY_BRAND_MAX = 20_000;
+    static final int LISTED_BY_DISTRIBUTOR_MAX = 1_000;
+    static final int LISTED_BY_ALL_DISTRIBUTORS_MAX = 10_000;
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final PartnerRepository partners;
+    private final ListedPartnerRepository listed;
+    private final AdmissionEntries entries;
+    private final TerritoryService territories;
+
+    @Inject
+    DirectoryWriter(UnitOfWork unitOfWork, Organisations organisations, PartnerRepository partners, ListedPartnerRepository listed,
+            AdmissionEntries entries, TerritoryService territories) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.partners = partners;
+        this.listed = listed;
+        this.entries = entries;
+        this.territories = territories;
+    }
+
+    PartnerDirectory directoryOf(Patron patron) {
+        return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), session -> partners.directory()));
+    }
+
+    /** Why a patron cannot list so many further partners. */
+    Optional<FieldFault> againstListing(Patron patron, int more) {
+        return unitOfWork.readDatabaseOf(patron.party().tenant(), session -> beyondLimit(patron, more));
+    }
+
+    private Optional<FieldFault> beyondLimit(Patron patron, int more) {
+        Map<String, Long> counts = listed.counts();
+        long own = counts.getOrDefault(patron.asParent(), 0L) + more;
+        long ofDistributors = counts.values().stream().mapToLong(Long::longValue).sum() - counts.getOrDefault("", 0L) + more;
+        if (patron.isBrand()) {
+            return Optional.of(FieldFault.of("", "partners.too-many-listed", LISTED_BY_BRAND_MAX)).filter(any -> more > 0 && own > LISTED_BY_BRAND_MAX);
+        }
+        return Optional.of(FieldFault.of("", "partners.too-many-of-distributor"))
+                .filter(any -> more > 0 && (own > LISTED_BY_DISTRIBUTOR_MAX || ofDistributors > LISTED_BY_ALL_DISTRIBUTORS_MAX));
+    }
+
+    /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
+    ListOutcome write(Patron patron, DirectoryChange change, ImportRun run) {
+        Party brand = organisations.ownParty(patron.party().tenant()).orElseThrow();
+        Map<String, AdmissionKey> keys = new HashMap<>();
+        for (NewPartner partner : change.added()) {
+            partner.organisation().ifPresent(id -> keys.put(partner.party(), entries.keyOf(id, partner.party(), brand.organisation())));
+        }
+        if (patron.isBrand()) {
+            return unitOfWork.inOwnDatabase(session -> {
+                partners.lock();
+                return run.portion(session, () -> writeOfBrand(session, patron, change, keys));
+            });
+        }
+        // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the directory
+        keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), session -> prepare(brand, change)));
+        return unitOfWork.inOwnDatabase(session -> run.portion(session, () -> stored(change, entries.write(session, patron, change, keys))));
+    }
+
+    private ListOutcome writeOfBrand(Session session, Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+        List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
+        beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
+        if (!faults.isEmpty()) {
+            return new ListOutcome.NotStored(faults);
+        }
+        partners.store(
+                Stream.concat(
+                                change.added().stream()
+                                        .filter(one -> one.isListed() || !one.entry().details().equals(PartnerDetails.NONE))
+                                        .map(NewPartner::entry),
+                                change.changed().stream())
+                        .toList(),
+                unitOfWork.now());
+        Map<String, AdmissionKey> keys = new HashMap<>(ofOrganisations);
+        keys.putAll(prepare(brand.party(), change));
+        return stored(change, entries.write(session, brand, change, keys));
+    }
+
+    /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */
+    private Map<String, AdmissionKey> prepare(Party brand, DirectoryChange change) {
+        territories.narrowAll(brand, change.grants());
+        return listed.add(
+                brand.organisation(),
+                change.listed().stream()
+                        .map(one -> new ListedPartnerRepository.ListedPartner(one.party(), one.entry().parent(), one.preset(), unitOfWork.newId(), ""))
+                        .toList());
+    }
+
+    private static ListOutcome stored(DirectoryChange change, List<Long> submissions) {
+        return new ListOutcome.Stored(
+                change.added().stream().map(NewPartner::party).toList(), change.added().size(), change.changed().size(), submissions);
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnerRepository;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets a brand change the name and the details of a partner in its directory. Nothing reaches the chain. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class PartnerDetailsService {
+    private final UnitOfWork unitOfWork;
+    private final PartnerRepository partners;
+
+    @Inject
+    PartnerDetailsService(UnitOfWork unitOfWork, PartnerRepository partners) {
+        this.unitOfWork = unitOfWork;
+        this.partners = partners;
+    }
+
+    public Optional<PartnerEntry> find(String party) {
+        return unitOfWork.readOnly(partners::directory).find(party);
+    }
+
+    /** Replaces them all, so an empty detail is erased. Returns the faults; empty if it is no partner of the brand. */
+    public Optional<List<FieldFault>> change(String party, String name, PartnerDetails details) {
+        return unitOfWork.inTransaction(() -> {
+            partners.lock();
+            PartnerDirectory directory = partners.directory();
+            return directory.find(party).map(stored -> {
+                PartnerEntry changed = new PartnerEntry(party, PartnerForm.tidyName(name), stored.parent(), details);
+                List<FieldFault> faults = PartnerEntryValidator.of(changed, directory);
+                if (faults.isEmpty()) {
+                    partners.store(List.of(changed), unitOfWork.now());
+                }
+                return faults;
+            });
+        });
+    }
+}

@@ -1,0 +1,103 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.WrittenYesNo;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One row of a file of partners. */
+record PartnerFileRow(int line, PartnerForm form) {
+    /** "Number" alone is what files call a count of their rows, so the field has a longer id. */
+    private static final String NUMBER = "partner-number";
+
+    static final List<FileField> OF_EVERY_PATRON = List.of(
+            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME).required(),
+            FileField.of("login", Header.LOGIN),
+            FileField.of("kind", Header.TYPE, Header.ROLE),
+            FileField.of("places", Header.SALES_AREA, Header.PLACES),
+            FileField.of("days", Header.DAYS),
+            FileField.of("admits", Header.ADMITS));
+
+    static final List<FileField> OF_BRAND = Stream.concat(
+                    OF_EVERY_PATRON.stream(),
+                    Stream.of(
+                            FileField.of(NUMBER, Header.PARTNER_NUMBER),
+                            FileField.of("contact", Header.CONTACT).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("phone", Header.PHONE).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("salesperson", Header.SALESPERSON).firstWith(cell -> !cell.isEmpty())))
+            .toList();
+
+    static PartnerFileRow read(FieldRow row, Patron patron, FileCheck check) {
+        Optional<Boolean> admits = WrittenYesNo.read(row.text("admits"));
+        if (admits.isEmpty() && !Spelling.fold(row.text("admits")).isEmpty()) {
+            check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));
+        }
+        return new PartnerFileRow(
+                row.line(),
+                new PartnerForm(
+                        row.text("name"),
+                        row.text("login").toLowerCase(Locale.ROOT),
+                        "",
+                        row.text("kind").isEmpty() ? Preset.DISTRIBUTOR.name() : row.text("kind"),
+                        row.text("places"),
+                        row.text("days").isEmpty() ? PartnerForm.USUAL_DAYS : WrittenNumber.count(row.text("days")).orElse(0),
+                        admits.orElse(false),
+                        patron.isBrand()
+                                ? PartnerDetails.typed(row.text(NUMBER), row.text("contact"), row.text("phone"), row.text("address"), row.text("salesperson"))
+                                : PartnerDetails.NONE));
+    }
+
+    String number() {
+        return form.details().number();
+    }
+
+    /** The fault of a form, at this row's cell. */
+    FieldFault locate(FieldFault fault) {
+        String field = fault.field().equals(PartnerEntryValidator.NUMBER) ? NUMBER : fault.field();
+        return new FieldFault(line, field, fault.why(), fault.code(), fault.value(), fault.suggestion());
+    }
+
+    RowChange describeAsNew() {
+        return RowChange.of(form.name())
+                .withAll(Map.of(), texts(form.details()))
+                .with("login", form.login())
+                .with("kind", Translated.of("tiers.kind." + Preset.named(form.kind()).orElseThrow()))
+                .with("places", names(TypedAreas.read(form.places()).codes()))
+                .with("days", String.valueOf(form.days()))
+                .with("admits", Translated.of(form.admitsOthers() ? "table.yes" : "table.no"));
+    }
+
+    static RowChange describe(PartnerEntry before, PartnerEntry after) {
+        return RowChange.of(after.name()).with("name", before.name(), after.name()).withAll(texts(before.details()), texts(after.details()));
+    }
+
+    static Translated names(Set<String> areas) {
+        return Translated.by(language -> areas.stream()
+                .sorted()
+                .map(area -> area.equals("*") ? area : Regions.name(area, language))
+                .collect(Collectors.joining("; ")));
+    }
+
+    private static Map<String, String> texts(PartnerDetails details) {
+        return Map.of(NUMBER, details.number(), "contact", details.contact(), "phone", details.phone(),
+                "address", details.address(), "salesperson", details.salesperson());
+    }
+}

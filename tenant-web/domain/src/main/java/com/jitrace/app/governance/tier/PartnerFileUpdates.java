@@ -1,0 +1,101 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.governance.territory.TypedTerritory;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Sentence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What the rows of a brand's file change about partners that are there. An empty cell keeps what is stored. Only a row with a number changes a
+ * partner's name or rights, because a name may belong to another company by now.
+ */
+final class PartnerFileUpdates {
+    /** @param places as the file has them */
+    record Move(PartnerEntry partner, String places) {}
+
+    private final FileCheck check;
+    private final PartnerDirectory directory;
+    private final Function<String, PartnerTerritory> territories;
+    private final Supplier<String> newId;
+    private final long now;
+
+    private final List<PartnerEntry> changed = new ArrayList<>();
+    private final List<TerritoryGrant> renewals = new ArrayList<>();
+    private final List<Move> moves = new ArrayList<>();
+
+    /** @param territories by party; none for a partnership that has ended */
+    PartnerFileUpdates(FileCheck check, PartnerDirectory directory, Function<String, PartnerTerritory> territories, Supplier<String> newId, long now) {
+        this.check = check;
+        this.directory = directory;
+        this.territories = territories;
+        this.newId = newId;
+        this.now = now;
+    }
+
+    void add(PartnerFileRow row, PartnerEntry before) {
+        PartnerForm form = row.form();
+        boolean renames = !form.name().isEmpty() && directory.numbered(row.number()).isPresent();
+        PartnerEntry after = new PartnerEntry(before.party(), renames ? form.name() : before.name(), before.parent(), form.details().or(before.details()));
+        PartnerEntryValidator.of(after, directory).forEach(fault -> check.fault(row.locate(fault)));
+        RowChange change = PartnerFileRow.describe(before, after);
+        if (row.number().isEmpty()) {
+            check.noteOnce(Sentence.of("tiers.file-skips"));
+        } else {
+            change = withRights(row, after, change);
+        }
+        if (!change.values().isEmpty()) {
+            changed.add(after);
+        }
+        check.row(row.line(), false, change);
+    }
+
+    private RowChange withRights(PartnerFileRow row, PartnerEntry partner, RowChange ofDetails) {
+        PartnerForm form = row.form();
+        TypedTerritory typed = TypedTerritory.read("places", form.places());
+        typed.faults().forEach(fault -> check.fault(row.locate(fault)));
+        form.faultOfDays().ifPresent(fault -> check.fault(row.locate(fault)));
+        if (check.hasFault(row.line())) {
+            return ofDetails;
+        }
+        PartnerTerritory territory = territories.apply(partner.party());
+        Set<String> present = Set.copyOf(territory.lasting(now));
+        List<TerritoryGrant> renewed = TerritoryGrant.renewals(territory, typed.areas(), Duration.ofDays(form.days()), now, newId);
+        renewals.addAll(renewed);
+        RowChange change = renewed.isEmpty() ? ofDetails : ofDetails.with("days", String.valueOf(form.days()));
+        if (present.isEmpty() && renewed.isEmpty()) {
+            check.note(Sentence.of("tiers.file-not-authorised", partner.name()));
+        } else if (!typed.isBlank() && !typed.areas().equals(present) && !typed.areas().equals(territory.present("", now))) {
+            if (TerritoryService.liesBeyondDistributor(territory, typed.areas(), now)) {
+                check.fault(row.locate(FieldFault.of("places", "territory.beyond-distributor")));
+            } else if (!present.isEmpty()) {
+                moves.add(new Move(partner, form.places()));
+            }
+            return change.with("places", PartnerFileRow.names(territory.present("", now)), PartnerFileRow.names(typed.areas()));
+        }
+        return change;
+    }
+
+    List<PartnerEntry> changed() {
+        return changed;
+    }
+
+    List<TerritoryGrant> renewals() {
+        return renewals;
+    }
+
+    List<Move> moves() {
+        return moves;
+    }
+}

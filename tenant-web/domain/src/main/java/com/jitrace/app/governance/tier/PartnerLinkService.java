@@ -1,0 +1,86 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.PartnerRequests;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes links for partners' first accounts. A listed partner gets its organisation with its first link, and keeps its party and its history. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class PartnerLinkService {
+    public sealed interface Outcome {}
+
+    /** Earlier links have ended; the token cannot be shown again. */
+    public record Linked(String token) implements Outcome {}
+
+    /** The brand can have no further partner with an organisation now. */
+    public record NotLinked(FieldFault fault) implements Outcome {}
+
+    /** It has an account already, or the caller's organisation did not add it. */
+    public record NoLink() implements Outcome {}
+
+    private final Clock clock;
+    private final Patrons patrons;
+    private final PartnerRequests requests;
+    private final ListedPartnerUpgrade upgrade;
+    private final Partners partners;
+    private final Projector projector;
+
+    @Inject
+    PartnerLinkService(Clock clock, Patrons patrons, PartnerRequests requests, ListedPartnerUpgrade upgrade, Partners partners, Projector projector) {
+        this.clock = clock;
+        this.patrons = patrons;
+        this.requests = requests;
+        this.upgrade = upgrade;
+        this.partners = partners;
+        this.projector = projector;
+    }
+
+    public Outcome renew(String party) {
+        List<Patron> all = patrons.all();
+        for (Patron patron : all) {
+            Optional<ListedPartnerRepository.ListedPartner> listed = upgrade.find(patron, party);
+            if (listed.isPresent()) {
+                return join(patron, listed.get());
+            }
+        }
+        return all.isEmpty() ? new NoLink() : outcome(requests.renewLink(party));
+    }
+
+    private static Outcome outcome(Optional<String> token) {
+        return token.<Outcome>map(Linked::new).orElseGet(NoLink::new);
+    }
+
+    private Outcome join(Patron patron, ListedPartnerRepository.ListedPartner listed) {
+        OrganisationId brand = patron.party().tenant();
+        Optional<String> refusal = patrons.isBrandSuspended(patron)
+                ? Optional.of(Suspension.REFUSAL)
+                : requests.againstNumber(brand).filter(any -> listed.organisationId().isEmpty());
+        if (refusal.isPresent()) {
+            return new NotLinked(FieldFault.of("", refusal.get()));
+        }
+        return outcome(partners.directory(brand).find(listed.partyId())
+                .flatMap(entry -> upgrade.prepare(brand, listed).flatMap(id -> join(brand, id, entry, listed.preset()))));
+    }
+
+    private Optional<String> join(OrganisationId brand, OrganisationId organisation, PartnerEntry entry, Preset preset) {
+        requests.createAdmitted(brand, organisation, entry.name());
+        upgrade.connect(brand, organisation, entry.party());
+        partners.add(brand, entry.party(), entry.name(), entry.parent(), clock.millis());
+        projector.follow(organisation);
+        Optional<String> token = requests.inviteFirst(organisation, entry.name(), preset.roles());
+        upgrade.finish(brand, entry.party());
+        return token;
+    }
+}

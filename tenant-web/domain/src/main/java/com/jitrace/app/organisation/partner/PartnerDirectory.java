@@ -1,0 +1,141 @@
+package com.jitrace.app.organisation.partner;
+
+import com.ibm.icu.text.Collator;
+import com.ibm.icu.text.RuleBasedCollator;
+import com.jitrace.app.text.Spelling;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A brand's partners at one moment, arranged so that finding one costs the same among ten and among ten thousand. Threads may share it. */
+public final class PartnerDirectory {
+    private record Searchable(PartnerEntry entry, String text) {}
+
+    private final List<PartnerEntry> all;
+    private final Map<String, PartnerEntry> byParty;
+    private final Map<String, List<PartnerEntry>> byParent;
+    private final Map<String, List<PartnerEntry>> byName;
+    private final Map<String, PartnerEntry> byNumber = new HashMap<>();
+    private final List<Searchable> searchable;
+
+    public PartnerDirectory(List<PartnerEntry> entries) {
+        all = sorted(entries, PartnerEntry::name);
+        byParty = all.stream().collect(Collectors.toMap(PartnerEntry::party, entry -> entry));
+        byParent = all.stream().collect(Collectors.groupingBy(PartnerEntry::parent));
+        byName = all.stream().collect(Collectors.groupingBy(entry -> nameKey(entry.name())));
+        all.stream()
+                .filter(entry -> !entry.details().number().isEmpty())
+                .forEach(entry -> byNumber.put(numberKey(entry.details().number()), entry));
+        searchable = all.stream().map(entry -> new Searchable(entry, text(entry))).toList();
+    }
+
+    /** Chinese by pinyin, and digits as numbers. */
+    public static <T> List<T> sorted(List<T> rows, Function<T, String> text) {
+        RuleBasedCollator alphabet = (RuleBasedCollator) Collator.getInstance(Locale.SIMPLIFIED_CHINESE);
+        alphabet.setNumericCollation(true);
+        return rows.stream()
+                .map(row -> Map.entry(alphabet.getCollationKey(text.apply(row)), row))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Equal for two spellings of one name. */
+    public static String nameKey(String name) {
+        String folded = Spelling.fold(name);
+        return folded.isEmpty() ? name : folded;
+    }
+
+    /** Unlike names, numbers keep their punctuation: 1-23 is not 12-3. */
+    public static String numberKey(String number) {
+        return Spelling.plain(number).toUpperCase(Locale.ROOT);
+    }
+
+    private static String text(PartnerEntry entry) {
+        PartnerDetails details = entry.details();
+        return Stream.of(entry.name(), details.number(), details.contact(), details.phone(), details.address(), details.salesperson())
+                .map(PartnerDirectory::nameKey)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** By name. */
+    public List<PartnerEntry> all() {
+        return all;
+    }
+
+    public Optional<PartnerEntry> find(String party) {
+        return Optional.ofNullable(byParty.get(party));
+    }
+
+    public Optional<PartnerEntry> numbered(String number) {
+        return Optional.ofNullable(byNumber.get(numberKey(number)));
+    }
+
+    /** Partners with numbers can share a name. */
+    public List<PartnerEntry> named(String name) {
+        return byName.getOrDefault(nameKey(name), List.of());
+    }
+
+    /** Those whose party, number or whole name this is. */
+    public List<PartnerEntry> called(String text) {
+        return Stream.of(find(text).stream(), numbered(text).stream(), named(text).stream())
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    /** Those that are {@linkplain #called called} so, then those with each of the words in their name or details. */
+    public Stream<PartnerEntry> search(String text) {
+        if (text.isBlank()) {
+            return all.stream();
+        }
+        if (byParty.containsKey(text)) {
+            return find(text).stream();
+        }
+        List<String> words = Stream.of(Spelling.plain(text).split("\\s+")).map(PartnerDirectory::nameKey).toList();
+        List<PartnerEntry> exact = called(text);
+        Set<PartnerEntry> first = Set.copyOf(exact);
+        return Stream.concat(
+                exact.stream(),
+                searchable.stream()
+                        .filter(one -> words.stream().allMatch(one.text()::contains))
+                        .map(Searchable::entry)
+                        .filter(entry -> !first.contains(entry)));
+    }
+
+    /** All below a party, each followed by its own partners; "" stands for the brand. */
+    public List<PartnerEntry> below(String party) {
+        List<PartnerEntry> found = new ArrayList<>();
+        for (PartnerEntry entry : byParent.getOrDefault(party, List.of())) {
+            found.add(entry);
+            found.addAll(below(entry.party()));
+        }
+        return found;
+    }
+
+    public boolean hasPartnersBelow(String party) {
+        return byParent.containsKey(party);
+    }
+
+    /** Whether any partner was admitted by another. */
+    public boolean hasTiers() {
+        return byParent.size() > 1;
+    }
+
+    /** 1 for a partner whose parent is not in this directory. */
+    public int level(PartnerEntry entry) {
+        return find(entry.parent()).map(this::level).orElse(0) + 1;
+    }
+
+    /** What a partner may know of the directory: those below it, without the brand's details. */
+    public PartnerDirectory partOf(String party) {
+        return new PartnerDirectory(below(party).stream().map(PartnerEntry::withoutDetails).toList());
+    }
+}

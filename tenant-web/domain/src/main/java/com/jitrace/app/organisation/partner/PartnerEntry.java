@@ -1,0 +1,18 @@
+package com.jitrace.app.organisation.partner;
+
+
+/**
+ * A partner in its brand's directory.
+ *
+ * @param parent the party of the partner that admitted it; "" when the brand or the operators did
+ */
+public record PartnerEntry(String party, String name, String parent, PartnerDetails details) {
+    /** As other organisations may see it. */
+    public PartnerEntry withoutDetails() {
+        return new PartnerEntry(party, name, parent, PartnerDetails.NONE);
+    }
+
+    public Partners.Addressee asAddressee() {
+        return new Partners.Addressee(party, name, details.number());
+    }
+}
