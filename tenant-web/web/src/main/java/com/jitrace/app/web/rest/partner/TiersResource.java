@@ -43,6 +43,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
 
 /** The partners that a brand or a distributor admits itself. */
 @Path("tiers")
@@ -141,10 +142,10 @@ public class TiersResource {
             description = "Each partner is followed by those below it. With q or offset, the answer has up to 50 partners, by name.")
     public List<TierAnswer> all(
             @Parameter(description = "Words of a partner's name or details") @QueryParam("q") @DefaultValue("") String text,
-            @Parameter(description = "How many partners to skip") @QueryParam("offset") @DefaultValue("") String offset) {
-        List<ListingTiers.TierRow> rows = text.isEmpty() && offset.isEmpty()
+            @Parameter(description = "How many partners to skip") @QueryParam("offset") @Nullable String offset) {
+        List<ListingTiers.TierRow> rows = text.isEmpty() && offset == null
                 ? tiers.all()
-                : tiers.page(new ListQuery(text.strip(), "", false, 1, ListQuery.PAGE_ROWS_MAX, offset.isEmpty() ? 0 : Slice.number("offset", offset, 0))).rows();
+                : tiers.page(new ListQuery(text.strip(), "", false, 1, ListQuery.PAGE_ROWS_MAX, offset == null ? 0 : Slice.number("offset", offset, 0))).rows();
         return rows.stream()
                 .map(row -> new TierAnswer(
                         row.party(),

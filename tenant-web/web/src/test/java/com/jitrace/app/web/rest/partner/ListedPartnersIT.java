@@ -123,7 +123,7 @@ class ListedPartnersIT {
         String party = ADMIN.record("tiers", dealer("后进商行").and("details", Body.of("number", "E-1"))).getString("party");
         String sscc = Sscc.withCheck("39506000000940001").value();
         ADMIN.record("packings", bottles.items(0, 3).and("sscc", sscc));
-        ADMIN.record("shipments", Body.of("unit", sscc).and("to", party).and("despatch", "DN-E1"));
+        ADMIN.record("shipments", Body.of("unit", sscc).and("to", party).and("advice", Body.of("despatch", "DN-E1")));
         TestBrand.shared().admin.send("POST", "tiers/" + party + "/links").expect(404);
 
         String outdated = link(ADMIN, party);
