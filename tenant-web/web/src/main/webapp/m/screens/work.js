@@ -176,11 +176,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
       form('work.add', data => add(data.get('code').trim()), typed, '.plain'),
     ),
     await listed(screen, open),
-    form('work.record', record, [
-      act === 'shipments' && receiverChoice(receivers),
-      packFields(step),
-      aside('work.place', name),
-    ]),
+    form('work.record', record, [act === 'shipments' && receiverChoice(receivers), packFields(step), aside('work.place', name)]),
   );
 }
 

@@ -1,6 +1,7 @@
 package com.jitrace.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,9 +117,9 @@ class LimitsInTheManualTest {
                 "docs/trace/trade.md; first tier | {governance.PartnerQuota.PARTNERS_OF_DISTRIBUTOR_MAX} |",
                 "docs/integrate/epcis.md; | {exchange.epcis.capture.PartnerStorage.CHARACTERS_MAX} characters",
                 "docs/trace/trade.md; | {governance.PartnerQuota.PARTNERS_MAX} |",
-"docs/trace/trade.md; a brand has added | {governance.tier.DirectoryWriter.LISTED_BY_BRAND_MAX} |",
-"docs/trace/trade.md; | {governance.tier.DirectoryWriter.LISTED_BY_DISTRIBUTOR_MAX}, and {governance.tier.DirectoryWriter.LISTED_BY_ALL_DISTRIBUTORS_MAX} for all",
-"docs/trace/trade.md; | {governance.tier.PartnerImporter.ROWS_MAX}, of which {governance.tier.PartnerImporter.NEW_LOGINS_MAX} new",
+                "docs/trace/trade.md; a brand has added | {governance.tier.DirectoryWriter.LISTED_BY_BRAND_MAX} |",
+                "docs/trace/trade.md; | {governance.tier.DirectoryWriter.LISTED_BY_DISTRIBUTOR_MAX}, and {governance.tier.DirectoryWriter.LISTED_BY_ALL_DISTRIBUTORS_MAX} for all",
+                "docs/trace/trade.md; | {governance.tier.PartnerImporter.ROWS_MAX}, of which {governance.tier.PartnerImporter.NEW_LOGINS_MAX} new",
                 "docs/trace/trade.md; | {organisation.site.ManagingSites.SITES_MAX} |",
                 "docs/integrate/imports.md; | catalogue | {goods.catalogue.CatalogueFile.ROWS_MAX} |",
                 "docs/integrate/imports.md; | movements | {goods.fileimport.MovementColumns.ROWS_MAX} |",

@@ -1,6 +1,7 @@
 package com.jitrace.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
 import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.Page;
 import java.util.stream.Collectors;
@@ -31,12 +32,18 @@ record DealerListWalk(BrandOffice office) {
                 .mapToObj(n -> "D-%03d,示例商贸%d号,联系人%d,0000-%04d,示例路%d号,业务%d部,广东省汕头市".formatted(n, n, n, n, n, n % 3 + 1))
                 .collect(Collectors.joining("\n"));
         desk.upload("file", "经销商.csv", "经销商编号,经销商名称,联系人,电话,地址,业务员,销售区域\n" + rows)
-                .click("take-file").shown("dealers-preview").click("import-commit");
+                .click("take-file")
+                .shown("dealers-preview")
+                .click("import-commit");
         assertThat(desk.page().getByTestId("import-receipt")).containsText("合作伙伴：" + DEALERS, BrandOffice.SOON);
         office.program.settle();
         office.go(desk, "partners?sort=-number").shown("dealers-list");
         assertThat(desk.page().getByTestId("to-partner").first()).hasText("示例商贸69号");
-        desk.fill("name", "单独添加商行").fill("places", "河南省").fill("new-number", "D-007").click("admit").shown("dealers-add");
+        desk.fill("name", "单独添加商行")
+                .fill("places", "河南省")
+                .fill("new-number", "D-007")
+                .click("admit")
+                .shown("dealers-add");
         assertThat(desk.page().locator("#dialog-admit")).containsText("示例商贸7号已使用此编号");
         desk.fill("new-number", "X-1").click("admit").isTold("单独添加商行");
     }
@@ -44,7 +51,11 @@ record DealerListWalk(BrandOffice office) {
     private void changeDetails(Desk desk) {
         Page page = desk.fill("filter-q", "D-061").page();
         assertThat(page.getByTestId("to-partner")).hasCount(1);
-        desk.click("to-partner").fill("details-contact", "新联系人").click("save-details").isTold("资料已保存").shown("dealers-opened");
+        desk.click("to-partner")
+                .fill("details-contact", "新联系人")
+                .click("save-details")
+                .isTold("资料已保存")
+                .shown("dealers-opened");
         assertThat(page.getByTestId("partner-details")).containsText("D-061 · 新联系人 · 0000-0061");
     }
 
@@ -58,10 +69,17 @@ record DealerListWalk(BrandOffice office) {
     private void shipWithThePhone(String code) {
         FreshBrand site = office.site;
         try (Phone phone = new Phone(site, site.browser(), "zh-CN")) {
-            phone.open("/console/").type("name", site.user("brand-user")).type("password", site.password("brand-user")).tap("sign-in");
+            phone.open("/console/")
+                    .type("name", site.user("brand-user"))
+                    .type("password", site.password("brand-user"))
+                    .tap("sign-in");
             assertThat(phone.page().getByTestId("who")).isAttached();
             phone.open("/m/#work").type("city", "Hamburg").tap("place.find", "next", "work.shipments");
-            phone.type("code", code).tap("work.add").type("receiver", "商贸6").tap("work.record").sees("field.receiver");
+            phone.type("code", code)
+                    .tap("work.add")
+                    .type("receiver", "商贸6")
+                    .tap("work.record")
+                    .sees("field.receiver");
             assertThat(phone.page().locator("[data-state=scanned]")).hasCount(1);
             assertThat(phone.page().locator("[name=to]:checked")).hasCount(0);
             phone.type("receiver", "d062").tap("work.record").sees("work.recorded");
@@ -78,8 +96,14 @@ record DealerListWalk(BrandOffice office) {
     }
 
     private void endAndHandOn(Desk desk) {
-        office.go(desk, "partners?q=D-062").click("to-end").chooseLabel("to", "D-063").fill("typed", "示例商贸62号").shown("dealers-end").click("end");
+        office.go(desk, "partners?q=D-062")
+                .click("to-end")
+                .chooseLabel("to", "D-063")
+                .fill("typed", "示例商贸62号")
+                .shown("dealers-end")
+                .click("end");
         office.program.settle();
-        assertThat(office.go(desk, "partners?q=D-063").page().getByTestId("tier-stock")).hasText("1");
+        assertThat(office.go(desk, "partners?q=D-063").page().getByTestId("tier-stock"))
+                .hasText("1");
     }
 }

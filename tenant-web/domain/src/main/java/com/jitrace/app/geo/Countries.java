@@ -55,7 +55,8 @@ public final class Countries {
                 .filter(Countries::known)
                 .or(() -> named(typed))
                 .or(() -> Stream.of(Locale.getISOCountries())
-                        .filter(one -> Locale.of("", one).getISO3Country().equals(code))
+                        .filter(one -> code.length() == 3
+                                && Locale.of("", one).getISO3Country().equals(code))
                         .findFirst());
     }
 

@@ -22,7 +22,6 @@ import java.util.Set;
 public class PartnerRequests {
     private static final int LOGIN_DIGITS = 8;
 
-
     /** @param token of the link for its first account */
     public record Created(Organisation organisation, String token) {}
 
@@ -87,7 +86,8 @@ public class PartnerRequests {
      * @param prepared by {@link Organisations#prepare}
      */
     public void createAdmitted(OrganisationId brand, OrganisationId prepared, String name) {
-        organisations.admitPartner(prepared, name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip());
+        organisations.admitPartner(
+                prepared, name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip());
         ask(brand, prepared);
         admitted(brand, prepared);
     }
@@ -95,7 +95,10 @@ public class PartnerRequests {
     /** The token of a link for such a partner's first account; empty if it has one. */
     public Optional<String> inviteFirst(OrganisationId partner, String name, Set<Role> roles) {
         String login = "partner-" + partner.value().substring(0, LOGIN_DIGITS);
-        return invitations.inviteFirst(partner, new Invitee(login, name, roles, true), unitOfWork.user().accountId());
+        return invitations.inviteFirst(
+                partner,
+                new Invitee(login, name, roles, true),
+                unitOfWork.user().accountId());
     }
 
     /** A new link for the first account of a partner that the signed-in organisation created; empty once that has an account. */

@@ -117,7 +117,12 @@ public enum Header implements Predicate<String> {
             "(handler|kunden|partner)(nr|nummer)",
             "(code|no?|numero)(de|du)?(client|distributeur|partenaire)",
             "(codigo|no?|numero)(de|del)?(cliente|distribuidor|socio)"),
-    CONTACT("contact(person|name)?", "联系人(姓名)?|负责人", "ansprechpartner(in)?|kontakt", "interlocuteur", "(personade)?contacto"),
+    CONTACT(
+            "contact(person|name)?",
+            "联系人(姓名)?|负责人",
+            "ansprechpartner(in)?|kontakt",
+            "interlocuteur",
+            "(personade)?contacto"),
     PHONE(
             "(contact)?(phone|telephone|tel|mobile)(no|number)?",
             "(联系人?)?(电话|手机)(号码?)?|联系方式",

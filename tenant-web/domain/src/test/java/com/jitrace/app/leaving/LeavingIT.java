@@ -2,6 +2,7 @@ package com.jitrace.app.leaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
@@ -15,9 +16,6 @@ import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.leaving.EndingOrganisation;
-import com.jitrace.app.leaving.ExportedTables;
-import com.jitrace.app.leaving.ExportingEverything;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.ApiKeys;
 import com.jitrace.app.organisation.account.ClosingOrganisations;

@@ -107,7 +107,8 @@ class SightedGoods implements Subscriber {
     /** A silent partner has probably sold the goods long ago. */
     private static AlertFinding ofEndedPartner(Sightings.PartnerLot lot, Sightings sightings) {
         AlertFinding.Extent extent = SightingFindings.extent(sightings);
-        boolean silent = !Arrivals.silentAmong(sightings.session(), List.of(lot.holder())).isEmpty();
+        boolean silent = !Arrivals.silentAmong(sightings.session(), List.of(lot.holder()))
+                .isEmpty();
         return SightingFindings.ofLot(
                 AlertKind.ENDED_PARTNER,
                 lot,

@@ -137,7 +137,8 @@ public class ClaimingItems {
 
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
     private static boolean isPlaceKnown(Session session, ItemWay way) {
-        return !way.territory().isEmpty() && Arrivals.silentAmong(session, List.of(way.holder())).isEmpty();
+        return !way.territory().isEmpty()
+                && Arrivals.silentAmong(session, List.of(way.holder())).isEmpty();
     }
 
     /** Alerts the brand if this is the hidden code of an item that it has not released. */

@@ -14,6 +14,7 @@ import com.jitrace.app.sync.readmodel.ReadModel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -25,7 +26,7 @@ public class FindingShops {
     private static final QueryCache.Query<Shops> SHOPS =
             new QueryCache.Query<>(shops -> 1_000 * shops.first().size(), "site");
     private static final QueryCache.Query<List<CertifiedAuthorisation>> IN_REGION =
-            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
+            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation", "site");
 
     /** @param more whether the region has further shops */
     public record Shops(List<Site> first, boolean more) {
@@ -67,7 +68,7 @@ public class FindingShops {
                         session,
                         IN_REGION,
                         List.of(region),
-                        () -> model.authorisationsForOwnGoods(session).stream()
+                        () -> ofPartnersWithSites(session).stream()
                                 .filter(auth -> Areas.overlap(auth.regions(), region))
                                 .toList())
                 .stream()
@@ -75,6 +76,13 @@ public class FindingShops {
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
                 .toList();
+    }
+
+    /** Most of a brand's thousands of dealers have none. */
+    private List<CertifiedAuthorisation> ofPartnersWithSites(Session session) {
+        Set<String> parties =
+                new SiteRows(session).countsByPartner(Sql.of("TRUE")).keySet();
+        return model.authorisationsOfAny(session, List.copyOf(parties));
     }
 
     private static Shops in(Session session, String region, List<String> here) {

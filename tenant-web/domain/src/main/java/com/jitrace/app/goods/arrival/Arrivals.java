@@ -42,7 +42,11 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
 
     /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
     public Arrivals prepared(Session session) {
-        return new Arrivals(table, Holdings.lastDue(session, now), ids(session, Sql.of("? AND p.party_id IN (?)", silent, Holdings.addressees())), ids(session, confirmed));
+        return new Arrivals(
+                table,
+                Holdings.lastDue(session, now),
+                ids(session, Sql.of("? AND p.party_id IN (?)", silent, Holdings.addressees())),
+                ids(session, confirmed));
     }
 
     /** An empty list would become NULL, and so would its negation. */
@@ -79,14 +83,21 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
     /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
     public Sql place(Session session) {
 
-        Map<String, List<String>> receivers = destinations(session, Sql.of("? WHERE to_party IN (?)", Holdings.territories(), Holdings.addressees()))
-                .entrySet().stream()
+        Map<String, List<String>> receivers = destinations(
+                        session, Sql.of("? WHERE to_party IN (?)", Holdings.territories(), Holdings.addressees()))
+                .entrySet()
+                .stream()
                 .filter(partner -> !partner.getValue().isEmpty())
                 .sorted(Map.Entry.comparingByKey())
-                .collect(Collectors.groupingBy(Map.Entry::getValue, TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue, TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         List<Sql> destinations = new ArrayList<>(List.of(Sql.of("WHEN FALSE THEN ''")));
-        receivers.forEach((place, parties) -> destinations.add(Sql.of("WHEN " + table + ".addressee IN (?) THEN ?", parties, place)));
-        return Sql.of("IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)", isDelivered(), Sql.joined(" ", destinations));
+        receivers.forEach((place, parties) ->
+                destinations.add(Sql.of("WHEN " + table + ".addressee IN (?) THEN ?", parties, place)));
+        return Sql.of(
+                "IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)",
+                isDelivered(),
+                Sql.joined(" ", destinations));
     }
 
     /** The only region or country of each partner's territory; "" if it has several countries. */

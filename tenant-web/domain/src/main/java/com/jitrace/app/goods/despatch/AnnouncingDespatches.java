@@ -42,7 +42,9 @@ public class AnnouncingDespatches {
             return new NotAnnounced(refusals);
         }
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
-                .filter(from -> toParty.matches("[0-9a-f]{32}") && partners.mayShip(from, toParty) && partners.bothLast(from, toParty))
+                .filter(from -> toParty.matches("[0-9a-f]{32}")
+                        && partners.mayShip(from, toParty)
+                        && partners.bothLast(from, toParty))
                 .findFirst()
                 .map(from -> new DespatchBook.Addressed(from, book.addressee(toParty), advice))
                 .<Outcome>map(addressed ->

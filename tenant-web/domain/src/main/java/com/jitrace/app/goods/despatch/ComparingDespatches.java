@@ -76,7 +76,10 @@ class ComparingDespatches implements Subscriber {
                 .of(organisation, session -> new DespatchRows(session).find(changed.despatch()))
                 .ifPresent(despatch -> {
                     // a listed receiver has no side, so only the advice is compared, as for a despatch to oneself
-                    Party partner = organisations.partyById(despatch.partner()).or(() -> organisations.partyById(despatch.sender())).orElseThrow();
+                    Party partner = organisations
+                            .partyById(despatch.partner())
+                            .or(() -> organisations.partyById(despatch.sender()))
+                            .orElseThrow();
                     if (despatch.byUs()) {
                         databases
                                 .of(organisation, session -> senderSide(session, despatch.id()))

@@ -79,7 +79,12 @@ public class DespatchBook {
 
     /** For an addressee to which goods may be shipped; call it outside transactions. */
     public Receiver addressee(String party) {
-        return new Receiver(party, organisations.partyById(party).map(found -> found.organisation().toString()).orElse(party));
+        return new Receiver(
+                party,
+                organisations
+                        .partyById(party)
+                        .map(found -> found.organisation().toString())
+                        .orElse(party));
     }
 
     /** @param advices by the goods of the statements that have one */
@@ -119,7 +124,12 @@ public class DespatchBook {
         DespatchRows rows = new DespatchRows(session);
         DespatchAdvice advice = addressed.advice();
         Despatch known = rows.open(
-                addressed.id(), true, addressed.from().id(), addressed.to().party(), advice.despatch(), unitOfWork.now());
+                addressed.id(),
+                true,
+                addressed.from().id(),
+                addressed.to().party(),
+                advice.despatch(),
+                unitOfWork.now());
         List<String> orders = Stream.concat(known.orders().stream(), advice.orders().stream())
                 .distinct()
                 .toList();

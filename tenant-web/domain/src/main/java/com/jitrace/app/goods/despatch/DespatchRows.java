@@ -190,6 +190,7 @@ public record DespatchRows(Session session) {
     }
 
     List<String> idsSentTo(String party) {
-        return Sql.of("SELECT id FROM despatch WHERE by_us AND receiver = ?", party).texts(session);
+        return Sql.of("SELECT id FROM despatch WHERE by_us AND receiver = ?", party)
+                .texts(session);
     }
 }

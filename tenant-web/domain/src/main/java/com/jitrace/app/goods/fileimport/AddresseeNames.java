@@ -89,12 +89,14 @@ class AddresseeNames {
         Set<String> parties = receivers.stream().map(Partners.Addressee::party).collect(Collectors.toSet());
         Sql listed = Sql.of("closed = 0 AND copied = 0 AND gln <> '' AND party <> ''");
         return Stream.concat(
-                        receivers.stream().flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number())).map(key -> Map.entry(key, one.party()))),
+                        receivers.stream()
+                                .flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number()))
+                                        .map(key -> Map.entry(key, one.party()))),
                         databases
                                 .read(brand, session -> new SiteRows(session).where(listed, Integer.MAX_VALUE))
                                 .stream()
                                 .filter(site -> parties.contains(site.party()))
-.map(site -> Map.entry(site.gln(), site.party())))
+                                .map(site -> Map.entry(site.gln(), site.party())))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())));
     }

@@ -110,7 +110,11 @@ class ShipmentSteps {
         return advised;
     }
 
-    void write(Session session, List<PlannedEntry> entries, Recorded.Waiting sent, Map<String, DespatchBook.Receiver> advised) {
+    void write(
+            Session session,
+            List<PlannedEntry> entries,
+            Recorded.Waiting sent,
+            Map<String, DespatchBook.Receiver> advised) {
         Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {

@@ -23,7 +23,11 @@ class TransportNotifications {
                         (brand, judged) -> databases
                                 .read(brand, session -> new TransportRows(session).find(judged.transport()))
                                 .flatMap(transport -> new Addressees.InOrganisations(
-                                                organisations.partyById(transport.receiver()).map(Party::organisation).stream().toList(),
+                                                organisations
+                                                        .partyById(transport.receiver())
+                                                        .map(Party::organisation)
+                                                        .stream()
+                                                        .toList(),
                                                 ListingDespatches.TRADERS)
                                         .get("transport.implausible", transport.title(), Transport.page(transport.id()))
                                         .onlyIf(judged.first())));

@@ -48,12 +48,17 @@ class JoinedPartnerLabelListener implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoined.class).party();
         // such a shipment may have been submitted before there was anybody to deliver its labels to
-        boolean pending = databases.read(brand, session -> outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX)).stream()
-                .flatMap(row -> row.statements().stream())
-                .anyMatch(statement -> statement instanceof Ship ship && ship.to().equals(party));
+        boolean pending =
+                databases.read(brand, session -> outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX)).stream()
+                        .flatMap(row -> row.statements().stream())
+                        .anyMatch(statement ->
+                                statement instanceof Ship ship && ship.to().equals(party));
         databases.read(brand, session -> new Units(session).onTheWayTo(party)).stream()
-                .collect(Collectors.groupingBy(unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
-                .forEach((sender, units) -> organisations.partyById(sender).ifPresent(from -> labels.copy(from.organisation(), units, party)));
+                .collect(Collectors.groupingBy(
+                        unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
+                .forEach((sender, units) -> organisations
+                        .partyById(sender)
+                        .ifPresent(from -> labels.copy(from.organisation(), units, party)));
         return pending ? Result.TRY_LATER : Result.DONE;
     }
 }

@@ -79,6 +79,12 @@ class TerritoryChainRepository {
                 .toList();
         Opening.insertMissing(session, openings);
         List<String> noted = openings.stream().map(Opening::commitment).toList();
-        return Optional.of(new Anchor(noted, outbox.addAgain(session, brand.organisation(), brand.id(), noted.stream().<Statement>map(Note::new).toList())));
+        return Optional.of(new Anchor(
+                noted,
+                outbox.addAgain(
+                        session,
+                        brand.organisation(),
+                        brand.id(),
+                        noted.stream().<Statement>map(Note::new).toList())));
     }
 }

@@ -17,17 +17,28 @@ public record TerritoryGrant(Authorise authorisation, Set<String> areas) {
      * @param areas empty for those that it has
      * @param length from now; it must gain more than a day
      */
-    public static List<TerritoryGrant> renewals(PartnerTerritory territory, Set<String> areas, Duration length, long now, Supplier<String> newId) {
-        List<TerritoryPeriod> present = territory.periods().stream().filter(period -> !period.replaced()).toList();
-        long end = present.stream().mapToLong(period -> period.authorisation().until()).max().orElse(Long.MAX_VALUE);
+    public static List<TerritoryGrant> renewals(
+            PartnerTerritory territory, Set<String> areas, Duration length, long now, Supplier<String> newId) {
+        List<TerritoryPeriod> present = territory.periods().stream()
+                .filter(period -> !period.replaced())
+                .toList();
+        long end = present.stream()
+                .mapToLong(period -> period.authorisation().until())
+                .max()
+                .orElse(Long.MAX_VALUE);
         long until = now + length.toMillis();
-        if (end > Math.min(now + RENEWED_BEFORE_END.toMillis(), until - Duration.ofDays(1).toMillis())) {
+        if (end
+                > Math.min(
+                        now + RENEWED_BEFORE_END.toMillis(),
+                        until - Duration.ofDays(1).toMillis())) {
             return List.of();
         }
         return present.stream()
                 .filter(period -> period.authorisation().until() == end)
-                .filter(period -> !period.authorisation().revoked() && period.authorisation().parent().isEmpty())
-                .map(period -> new TerritoryMove(List.of(period.authorisation()), areas.isEmpty() ? period.areas() : areas, now))
+                .filter(period -> !period.authorisation().revoked()
+                        && period.authorisation().parent().isEmpty())
+                .map(period -> new TerritoryMove(
+                        List.of(period.authorisation()), areas.isEmpty() ? period.areas() : areas, now))
                 .map(move -> new TerritoryGrant(move.newAuthorisation(newId.get(), until), move.areas()))
                 .toList();
     }

@@ -93,7 +93,8 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
                         .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                         .toList(),
                 from,
-                until, Optional.empty());
+                until,
+                Optional.empty());
     }
 
     /** @param pending earlier rows of the partner whose authorisations are not on the chain yet; this move replaces those moves too */

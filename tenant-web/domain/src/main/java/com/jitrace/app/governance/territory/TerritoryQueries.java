@@ -50,9 +50,10 @@ public class TerritoryQueries {
 
     /** The territories of all who have one of these authorisations, by party. */
     public static Map<String, PartnerTerritory> byParty(Session session, List<CertifiedAuthorisation> authorisations) {
-        Map<String, List<CertifiedAuthorisation>> given = authorisations.stream().collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-        Map<String, List<TerritoryRow>> rows =
-                new TerritoryRepository(session).of(given.keySet()).stream().collect(Collectors.groupingBy(TerritoryRow::party));
+        Map<String, List<CertifiedAuthorisation>> given =
+                authorisations.stream().collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
+        Map<String, List<TerritoryRow>> rows = new TerritoryRepository(session)
+                .of(given.keySet()).stream().collect(Collectors.groupingBy(TerritoryRow::party));
         return given.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,

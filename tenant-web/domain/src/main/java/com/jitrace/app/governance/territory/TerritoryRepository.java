@@ -68,7 +68,7 @@ class TerritoryRepository {
     }
 
     List<TerritoryRow> of(Collection<String> parties) {
- return rows(Sql.of("party IN (?)", parties));
+        return rows(Sql.of("party IN (?)", parties));
     }
 
     List<TerritoryRow> of(String party) {

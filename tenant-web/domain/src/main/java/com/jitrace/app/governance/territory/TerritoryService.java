@@ -48,7 +48,7 @@ public class TerritoryService {
     private final Organisations organisations;
     private final TerritoryRepository rows;
     private final TerritoryChainRepository chain;
- private final Partners partners;
+    private final Partners partners;
 
     @Inject
     TerritoryService(
@@ -56,8 +56,9 @@ public class TerritoryService {
             Databases databases,
             Organisations organisations,
             TerritoryRepository rows,
-            TerritoryChainRepository chain, Partners partners) {
- this.partners = partners;
+            TerritoryChainRepository chain,
+            Partners partners) {
+        this.partners = partners;
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.organisations = organisations;
@@ -84,7 +85,8 @@ public class TerritoryService {
                 .toList();
         List<Long> submissions = new ArrayList<>();
         for (int from = 0; from < narrower.size(); from += NOTES_PER_DECISION_MAX) {
-            store(brand, narrower.subList(from, Math.min(narrower.size(), from + NOTES_PER_DECISION_MAX))).ifPresent(submissions::add);
+            store(brand, narrower.subList(from, Math.min(narrower.size(), from + NOTES_PER_DECISION_MAX)))
+                    .ifPresent(submissions::add);
         }
         return submissions;
     }
@@ -101,7 +103,8 @@ public class TerritoryService {
     }
 
     private static boolean liesBeyondDistributor(List<TerritoryMove> moves) {
-        return moves.stream().anyMatch(move -> move.isBelowDistributor() && move.kept().isEmpty());
+        return moves.stream()
+                .anyMatch(move -> move.isBelowDistributor() && move.kept().isEmpty());
     }
 
     /**
@@ -173,7 +176,8 @@ public class TerritoryService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Optional<List<TerritoryPeriod>> periods(String party) {
         return brandOf(party)
-                .map(brand -> databases.readOnly(brand, () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
+                .map(brand -> databases.readOnly(
+                        brand, () -> PartnerTerritory.of(chain.authorisationsOf(party), rows.of(party))))
                 .map(territory -> territory.periods().stream()
                         .sorted(Comparator.comparingLong(TerritoryPeriod::from).reversed())
                         .toList());
@@ -184,8 +188,10 @@ public class TerritoryService {
         if (partners.isPartner(self, party)) {
             return Optional.of(self);
         }
-        return organisations.partyById(Sql.ascii(party))
-                .filter(found -> found.organisation().equals(self) && !found.tenant().equals(self))
+        return organisations
+                .partyById(Sql.ascii(party))
+                .filter(found ->
+                        found.organisation().equals(self) && !found.tenant().equals(self))
                 .map(Party::tenant);
     }
 }

@@ -45,7 +45,13 @@ class AdmissionEntries {
     private final SecurityLog log;
 
     @Inject
-    AdmissionEntries(UnitOfWork unitOfWork, Keyring keyring, Commitments commitments, Outbox outbox, Events events, SecurityLog log) {
+    AdmissionEntries(
+            UnitOfWork unitOfWork,
+            Keyring keyring,
+            Commitments commitments,
+            Outbox outbox,
+            Events events,
+            SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.keyring = keyring;
         this.commitments = commitments;
@@ -81,18 +87,31 @@ class AdmissionEntries {
 
     private long add(Session session, Patron patron, List<Statement> statements) {
         SignedIn who = unitOfWork.user();
-        return outbox.add(session, who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
+        return outbox.add(
+                session,
+                who.organisation(),
+                patron.party().id(),
+                statements.getFirst().type(),
+                who,
+                statements);
     }
 
-    private Map<String, Admit> admissions(Session session, Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+    private Map<String, Admit> admissions(
+            Session session, Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = new HashMap<>();
         List<Opening> names = new ArrayList<>();
         for (NewPartner partner : added) {
             Opening name = commitments.commitTo(partner.named());
             AdmissionKey key = Objects.requireNonNull(keys.get(partner.party()));
             names.add(name);
-            admissions.put(partner.party(),
-                    new Admit(partner.party(), name.commitment(), key.id(), key.publicKey(), patron.right().map(CertifiedAuthorisation::id)));
+            admissions.put(
+                    partner.party(),
+                    new Admit(
+                            partner.party(),
+                            name.commitment(),
+                            key.id(),
+                            key.publicKey(),
+                            patron.right().map(CertifiedAuthorisation::id)));
         }
         Opening.insertMissing(session, names);
         return admissions;
@@ -122,7 +141,11 @@ class AdmissionEntries {
                 .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));
         if (!added.isEmpty()) {
             String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
-            log.record(session, unitOfWork.user(), SecurityEvent.Kind.PARTNER_ADMITTED, added.getFirst().entry().name() + more);
+            log.record(
+                    session,
+                    unitOfWork.user(),
+                    SecurityEvent.Kind.PARTNER_ADMITTED,
+                    added.getFirst().entry().name() + more);
         }
     }
 }

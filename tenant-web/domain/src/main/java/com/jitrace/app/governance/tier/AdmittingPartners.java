@@ -47,7 +47,12 @@ public class AdmittingPartners {
     private final ChainAvailability chain;
 
     @Inject
-    AdmittingPartners(UnitOfWork unitOfWork, Patrons patrons, PartnerRequests requests, DirectoryWriter writer, ChainAvailability chain) {
+    AdmittingPartners(
+            UnitOfWork unitOfWork,
+            Patrons patrons,
+            PartnerRequests requests,
+            DirectoryWriter writer,
+            ChainAvailability chain) {
         this.unitOfWork = unitOfWork;
         this.patrons = patrons;
         this.requests = requests;
@@ -67,16 +72,27 @@ public class AdmittingPartners {
         if (form.isListed()) {
             return admit(patron.get(), form.shownName(), form, Optional.empty(), Optional.empty());
         } else if (form.reference().isEmpty()) {
-            return requests.create(brand, form.name(), form.login(), Preset.named(form.kind()).orElseThrow().roles())
-                    .map(created -> admit(patron.get(), form.name(), form, Optional.of(created.organisation().id()), Optional.of(created.token())))
+            return requests.create(
+                            brand,
+                            form.name(),
+                            form.login(),
+                            Preset.named(form.kind()).orElseThrow().roles())
+                    .map(created -> admit(
+                            patron.get(),
+                            form.name(),
+                            form,
+                            Optional.of(created.organisation().id()),
+                            Optional.of(created.token())))
                     .orElseGet(() -> new NotAdmitted("name", "apply.name-taken"));
         }
         Optional<Organisation> known = requests.byReference(form.reference());
         if (known.isEmpty() || !requests.isAdmissible(brand, known.get().id())) {
-            return new NotAdmitted("reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
+            return new NotAdmitted(
+                    "reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
         }
         requests.ask(brand, known.get().id());
-        return admit(patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
+        return admit(
+                patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
     }
 
     private List<FieldFault> faults(Patron patron, PartnerForm form) {
@@ -112,7 +128,12 @@ public class AdmittingPartners {
         return faults;
     }
 
-    private Outcome admit(Patron patron, String name, PartnerForm form, Optional<OrganisationId> organisation, Optional<String> token) {
+    private Outcome admit(
+            Patron patron,
+            String name,
+            PartnerForm form,
+            Optional<OrganisationId> organisation,
+            Optional<String> token) {
         NewPartner partner = NewPartner.of(patron, name, form, organisation, unitOfWork::newId, unitOfWork.now());
         return switch (writer.write(patron, DirectoryChange.adding(partner), ImportRun.DIRECT)) {
             case ListOutcome.NotStored not -> new NotAdmitted(not.faults());

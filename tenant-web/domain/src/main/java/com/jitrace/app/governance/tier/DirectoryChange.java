@@ -23,7 +23,8 @@ record DirectoryChange(List<NewPartner> added, List<PartnerEntry> changed, List<
     }
 
     List<TerritoryGrant> grants() {
-        return Stream.concat(added.stream().map(NewPartner::grant), renewals.stream()).toList();
+        return Stream.concat(added.stream().map(NewPartner::grant), renewals.stream())
+                .toList();
     }
 
     /** Its faults against a directory that may have changed since it was checked. */

@@ -35,8 +35,13 @@ class DirectoryWriter {
     private final TerritoryService territories;
 
     @Inject
-    DirectoryWriter(UnitOfWork unitOfWork, Organisations organisations, PartnerRepository partners, ListedPartnerRepository listed,
-            AdmissionEntries entries, TerritoryService territories) {
+    DirectoryWriter(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            PartnerRepository partners,
+            ListedPartnerRepository listed,
+            AdmissionEntries entries,
+            TerritoryService territories) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
@@ -57,12 +62,15 @@ class DirectoryWriter {
     private Optional<FieldFault> beyondLimit(Patron patron, int more) {
         Map<String, Long> counts = listed.counts();
         long own = counts.getOrDefault(patron.asParent(), 0L) + more;
-        long ofDistributors = counts.values().stream().mapToLong(Long::longValue).sum() - counts.getOrDefault("", 0L) + more;
+        long ofDistributors =
+                counts.values().stream().mapToLong(Long::longValue).sum() - counts.getOrDefault("", 0L) + more;
         if (patron.isBrand()) {
-            return Optional.of(FieldFault.of("", "partners.too-many-listed", LISTED_BY_BRAND_MAX)).filter(any -> more > 0 && own > LISTED_BY_BRAND_MAX);
+            return Optional.of(FieldFault.of("", "partners.too-many-listed", LISTED_BY_BRAND_MAX))
+                    .filter(any -> more > 0 && own > LISTED_BY_BRAND_MAX);
         }
         return Optional.of(FieldFault.of("", "partners.too-many-of-distributor"))
-                .filter(any -> more > 0 && (own > LISTED_BY_DISTRIBUTOR_MAX || ofDistributors > LISTED_BY_ALL_DISTRIBUTORS_MAX));
+                .filter(any -> more > 0
+                        && (own > LISTED_BY_DISTRIBUTOR_MAX || ofDistributors > LISTED_BY_ALL_DISTRIBUTORS_MAX));
     }
 
     /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
@@ -70,7 +78,9 @@ class DirectoryWriter {
         Party brand = organisations.ownParty(patron.party().tenant()).orElseThrow();
         Map<String, AdmissionKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
-            partner.organisation().ifPresent(id -> keys.put(partner.party(), entries.keyOf(id, partner.party(), brand.organisation())));
+            partner.organisation()
+                    .ifPresent(
+                            id -> keys.put(partner.party(), entries.keyOf(id, partner.party(), brand.organisation())));
         }
         if (patron.isBrand()) {
             return unitOfWork.inOwnDatabase(session -> {
@@ -78,12 +88,15 @@ class DirectoryWriter {
                 return run.portion(session, () -> writeOfBrand(session, patron, change, keys));
             });
         }
-        // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the directory
+        // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the
+        // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), session -> prepare(brand, change)));
-        return unitOfWork.inOwnDatabase(session -> run.portion(session, () -> stored(change, entries.write(session, patron, change, keys))));
+        return unitOfWork.inOwnDatabase(session ->
+                run.portion(session, () -> stored(change, entries.write(session, patron, change, keys))));
     }
 
-    private ListOutcome writeOfBrand(Session session, Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+    private ListOutcome writeOfBrand(
+            Session session, Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
@@ -92,7 +105,8 @@ class DirectoryWriter {
         partners.store(
                 Stream.concat(
                                 change.added().stream()
-                                        .filter(one -> one.isListed() || !one.entry().details().equals(PartnerDetails.NONE))
+                                        .filter(one -> one.isListed()
+                                                || !one.entry().details().equals(PartnerDetails.NONE))
                                         .map(NewPartner::entry),
                                 change.changed().stream())
                         .toList(),
@@ -108,12 +122,16 @@ class DirectoryWriter {
         return listed.add(
                 brand.organisation(),
                 change.listed().stream()
-                        .map(one -> new ListedPartnerRepository.ListedPartner(one.party(), one.entry().parent(), one.preset(), unitOfWork.newId(), ""))
+                        .map(one -> new ListedPartnerRepository.ListedPartner(
+                                one.party(), one.entry().parent(), one.preset(), unitOfWork.newId(), ""))
                         .toList());
     }
 
     private static ListOutcome stored(DirectoryChange change, List<Long> submissions) {
         return new ListOutcome.Stored(
-                change.added().stream().map(NewPartner::party).toList(), change.added().size(), change.changed().size(), submissions);
+                change.added().stream().map(NewPartner::party).toList(),
+                change.added().size(),
+                change.changed().size(),
+                submissions);
     }
 }

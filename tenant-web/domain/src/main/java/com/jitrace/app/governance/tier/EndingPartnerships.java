@@ -44,7 +44,10 @@ public class EndingPartnerships {
     public List<ListingTiers.TierRow> concerned(String party) {
 
         List<ListingTiers.TierRow> branch = tiers.branch(party);
-        return branch.isEmpty() || (!branch.getFirst().ofOwnBrand() && branch.getFirst().level() > 1) ? List.of() : branch;
+        return branch.isEmpty()
+                        || (!branch.getFirst().ofOwnBrand() && branch.getFirst().level() > 1)
+                ? List.of()
+                : branch;
     }
 
     /**
@@ -84,7 +87,8 @@ public class EndingPartnerships {
         List<ListingTiers.TierRow> concerned = concerned(ending);
         return tiers.page(new ListQuery(text, "", false, 1, countMax + concerned.size())).rows().stream()
                 .filter(row -> row.ofOwnBrand() && row.isAuthorised() && !concerned.contains(row))
-                .map(row -> new Partners.Addressee(row.party(), row.name(), row.details().number()))
+                .map(row -> new Partners.Addressee(
+                        row.party(), row.name(), row.details().number()))
                 .toList();
     }
 
@@ -96,6 +100,8 @@ public class EndingPartnerships {
     private boolean canReceive(String party, Party brand, Set<String> ending) {
         return brand.id().equals(party)
                 || (!ending.contains(party)
-                        && tiers.branch(party).stream().limit(1).anyMatch(row -> row.ofOwnBrand() && row.isAuthorised()));
+                        && tiers.branch(party).stream()
+                                .limit(1)
+                                .anyMatch(row -> row.ofOwnBrand() && row.isAuthorised()));
     }
 }

@@ -36,7 +36,11 @@ class ListedPartnerRepository {
         for (ListedPartner one : added) {
             byte[] seed = keyring.newKey();
             keys.put(one.partyId(), AdmissionKey.of(one.keyId(), Keyring.publicKey(seed)));
-            rows.add(List.of(one.partyId(), one.parent(), one.preset().name(), one.keyId(),
+            rows.add(List.of(
+                    one.partyId(),
+                    one.parent(),
+                    one.preset().name(),
+                    one.keyId(),
                     keyring.wrapSecret(session, brand, SEED, one.partyId(), seed)));
         }
         Sql.insert(session, "INSERT INTO listed_partner (party_id, parent, preset, key_id, wrapped_seed)", rows, "");
@@ -44,19 +48,26 @@ class ListedPartnerRepository {
     }
 
     Optional<ListedPartner> find(String party) {
-        return Sql.of("SELECT party_id, parent, preset, key_id, organisation_id FROM listed_partner WHERE party_id = ?", Sql.ascii(party))
+        return Sql.of(
+                        "SELECT party_id, parent, preset, key_id, organisation_id FROM listed_partner WHERE party_id = ?",
+                        Sql.ascii(party))
                 .first(session, ListedPartner.class);
     }
 
     /** Their numbers by parent. */
     Map<String, Long> counts() {
-        return Sql.of("SELECT parent, COUNT(*) FROM listed_partner GROUP BY parent").sums(session);
+        return Sql.of("SELECT parent, COUNT(*) FROM listed_partner GROUP BY parent")
+                .sums(session);
     }
 
     /** Names its future organisation, unless it has one; false then. */
     boolean assign(String party, OrganisationId organisation) {
-        return Sql.of("UPDATE listed_partner SET organisation_id = ? WHERE party_id = ? AND organisation_id = ''", organisation.value(), party)
-                .update(session) > 0;
+        return Sql.of(
+                                "UPDATE listed_partner SET organisation_id = ? WHERE party_id = ? AND organisation_id = ''",
+                                organisation.value(),
+                                party)
+                        .update(session)
+                > 0;
     }
 
     Optional<byte[]> seed(OrganisationId brand, String party) {

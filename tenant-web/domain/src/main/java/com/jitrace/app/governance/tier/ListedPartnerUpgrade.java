@@ -20,7 +20,12 @@ class ListedPartnerUpgrade {
     private final Events events;
 
     @Inject
-    ListedPartnerUpgrade(Databases databases, Organisations organisations, ListedPartnerRepository listed, Keyring keyring, Events events) {
+    ListedPartnerUpgrade(
+            Databases databases,
+            Organisations organisations,
+            ListedPartnerRepository listed,
+            Keyring keyring,
+            Events events) {
         this.databases = databases;
         this.organisations = organisations;
         this.listed = listed;
@@ -30,9 +35,11 @@ class ListedPartnerUpgrade {
 
     /** Empty unless this patron has listed it. A row that a restore has brought back does not count for a partner that has an organisation. */
     Optional<ListedPartnerRepository.ListedPartner> find(Patron patron, String party) {
-        return databases.readOnly(patron.party().tenant(), () -> listed.find(party))
+        return databases
+                .readOnly(patron.party().tenant(), () -> listed.find(party))
                 .filter(found -> found.parent().equals(patron.asParent()))
-                .filter(found -> organisations.partyById(party)
+                .filter(found -> organisations
+                        .partyById(party)
                         .filter(known -> !known.organisation().value().equals(found.organisationId()))
                         .isEmpty());
     }
@@ -46,12 +53,16 @@ class ListedPartnerUpgrade {
                 organisations.discardPrepared(prepared);
             }
         }
-        return databases.readOnly(brand, () -> listed.find(party))
+        return databases
+                .readOnly(brand, () -> listed.find(party))
                 .map(assigned -> new OrganisationId(assigned.organisationId()))
-                .flatMap(id -> databases.inTransaction(brand, () -> listed.seed(brand, party)).map(seed -> {
-                    databases.of(id, session -> keyring.takeOver(session, id, party, brand, partner.keyId(), seed));
-                    return id;
-                }));
+                .flatMap(id -> databases
+                        .inTransaction(brand, () -> listed.seed(brand, party))
+                        .map(seed -> {
+                            databases.of(
+                                    id, session -> keyring.takeOver(session, id, party, brand, partner.keyId(), seed));
+                            return id;
+                        }));
     }
 
     /** From now on, the party's earlier and later entries reach the organisation. */

@@ -66,7 +66,9 @@ public class ListingTiers {
             Receipts receipts,
             PartnershipState state,
             boolean ofOwnBrand,
-            boolean readsCodes, String parentName, PartnerDetails details) {
+            boolean readsCodes,
+            String parentName,
+            PartnerDetails details) {
         public boolean isAuthorised() {
             return !regions.isEmpty();
         }
@@ -113,7 +115,8 @@ public class ListingTiers {
 
     /** Each partner is followed by its own. */
     public List<TierRow> all() {
-        return rows(channels().stream().flatMap(channel -> channel.members(channel.directory().below(channel.top()).stream())));
+        return rows(channels().stream()
+                .flatMap(channel -> channel.members(channel.directory().below(channel.top()).stream())));
     }
 
     /** Only those that have a partner above or below them, in the same order. */
@@ -121,14 +124,16 @@ public class ListingTiers {
         return rows(channels().stream()
                 .filter(channel -> channel.directory().hasTiers())
                 .flatMap(channel -> channel.members(channel.directory().below(channel.top()).stream()
-                        .filter(entry -> !entry.parent().equals(channel.top()) || channel.directory().hasPartnersBelow(entry.party())))));
+                        .filter(entry -> !entry.parent().equals(channel.top())
+                                || channel.directory().hasPartnersBelow(entry.party())))));
     }
 
     /** One partner, then all below it; empty if it is not in the caller's list. */
     public List<TierRow> branch(String party) {
         return rows(channels().stream()
                 .flatMap(channel -> channel.members(channel.directory().find(party).stream()
-                        .flatMap(entry -> Stream.concat(Stream.of(entry), channel.directory().below(party).stream())))));
+                        .flatMap(
+                                entry -> Stream.concat(Stream.of(entry), channel.directory().below(party).stream())))));
     }
 
     /** By name, unless the query says otherwise. It searches names and details. */
@@ -138,49 +143,71 @@ public class ListingTiers {
             Channel only = channels.getFirst();
             return ListRows.of(only.directory().all(), query, SORTABLE).load(entries -> rows(only, entries));
         }
-        List<Member> found = channels.stream().flatMap(channel -> channel.members(channel.directory().search(query.text()))).toList();
+        List<Member> found = channels.stream()
+                .flatMap(channel -> channel.members(channel.directory().search(query.text())))
+                .toList();
         List<Member> sorted = sorted(found, query.sort(), channels);
-        return ListRows.of(query.descending() && SORTABLE.contains(query.sort()) ? sorted.reversed() : sorted, query, SORTABLE).load(this::rowsOf);
+        return ListRows.of(
+                        query.descending() && SORTABLE.contains(query.sort()) ? sorted.reversed() : sorted,
+                        query,
+                        SORTABLE)
+                .load(this::rowsOf);
     }
 
     private List<Member> sorted(List<Member> members, String column, List<Channel> channels) {
         return switch (column) {
-            case "partner" -> PartnerDirectory.sorted(members, one -> one.entry().name());
-            case "number" -> PartnerDirectory.sorted(members, one -> one.entry().details().number());
-            case "salesperson" -> PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
+            case "partner" ->
+                PartnerDirectory.sorted(members, one -> one.entry().name());
+            case "number" ->
+                PartnerDirectory.sorted(members, one -> one.entry().details().number());
+            case "salesperson" ->
+                PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
             case "sites" -> bySum(members, channels, session -> new SiteRows(session).countsByPartner(Sql.of("TRUE")));
-            case "stock" -> bySum(members, channels.stream().filter(Channel::isOwn).toList(), items(Sql.of("TRUE"))::sums);
+            case "stock" ->
+                bySum(members, channels.stream().filter(Channel::isOwn).toList(), items(Sql.of("TRUE"))::sums);
             default -> members;
         };
     }
 
-    private List<Member> bySum(List<Member> members, List<Channel> channels, Function<Session, Map<String, Long>> query) {
+    private List<Member> bySum(
+            List<Member> members, List<Channel> channels, Function<Session, Map<String, Long>> query) {
         Map<String, Long> sums = new HashMap<>();
         channels.forEach(channel -> sums.putAll(unitOfWork.readDatabaseOf(channel.brand(), query)));
-        return members.stream().sorted(Comparator.comparingLong(one -> sums.getOrDefault(one.entry().party(), 0L))).toList();
+        return members.stream()
+                .sorted(Comparator.comparingLong(
+                        one -> sums.getOrDefault(one.entry().party(), 0L)))
+                .toList();
     }
 
     private List<Channel> channels() {
         OrganisationId self = unitOfWork.user().organisation();
         return partnerships.lasting(self).stream()
-                .filter(party -> !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
+                .filter(party ->
+                        !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
                 .map(party -> party.tenant().equals(self)
                         ? new Channel(self, true, "", partners.directory(self))
-                        : new Channel(party.tenant(), false, party.id(), partners.directory(party.tenant()).partOf(party.id())))
+                        : new Channel(
+                                party.tenant(),
+                                false,
+                                party.id(),
+                                partners.directory(party.tenant()).partOf(party.id())))
                 .toList();
     }
 
     /** Whether this partner of the brand has an account. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public boolean hasJoined(String party) {
-        return joined(unitOfWork.user().organisation(), List.of(Sql.ascii(party))).getOrDefault(party, 0L) > 0;
+        return joined(unitOfWork.user().organisation(), List.of(Sql.ascii(party)))
+                        .getOrDefault(party, 0L)
+                > 0;
     }
 
     /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
     private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
         return unitOfWork.inControlDatabase(Sql.of(
                 "SELECT p.id, EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id) FROM party p WHERE p.tenant_id = ? AND p.id IN (?)",
-                brand.value(), parties)::sums);
+                brand.value(),
+                parties)::sums);
     }
 
     /** The items that lie with partners whose authorisations have all ended. */
@@ -193,11 +220,15 @@ public class ListingTiers {
     }
 
     private static Sql items(Sql condition) {
-        return Sql.of("SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1", condition);
+        return Sql.of(
+                "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
+                condition);
     }
 
     private List<TierRow> rows(Stream<Member> members) {
-        return ListRows.of(members.toList(), ListQuery.FIRST_PAGE.upTo(Integer.MAX_VALUE)).load(this::rowsOf).rows();
+        return ListRows.of(members.toList(), ListQuery.FIRST_PAGE.upTo(Integer.MAX_VALUE))
+                .load(this::rowsOf)
+                .rows();
     }
 
     private List<TierRow> rowsOf(List<Member> members) {
@@ -205,23 +236,28 @@ public class ListingTiers {
         members.stream()
                 .collect(Collectors.groupingBy(Member::channel, Collectors.mapping(Member::entry, Collectors.toList())))
                 .forEach((channel, entries) -> rows(channel, entries).forEach(row -> byParty.put(row.party(), row)));
-        return members.stream().map(one -> Objects.requireNonNull(byParty.get(one.entry().party()))).toList();
+        return members.stream()
+                .map(one -> Objects.requireNonNull(byParty.get(one.entry().party())))
+                .toList();
     }
 
     private List<TierRow> rows(Channel channel, List<PartnerEntry> entries) {
         List<String> parties = entries.stream().map(PartnerEntry::party).toList();
-        String brand = organisations.find(channel.brand()).map(Organisation::name).orElse("");
+        String brand =
+                organisations.find(channel.brand()).map(Organisation::name).orElse("");
         Map<String, Long> joined = joined(channel.brand(), parties);
         Function<String, PartnershipState> states = partnerships.states(parties);
         long now = unitOfWork.now();
         return unitOfWork.inDatabaseOf(channel.brand(), session -> {
             List<CertifiedAuthorisation> given = model.authorisationsOfAny(session, parties);
-            Map<String, List<CertifiedAuthorisation>> lasting =
-                    given.stream().filter(auth -> auth.lasts(now)).collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
+            Map<String, List<CertifiedAuthorisation>> lasting = given.stream()
+                    .filter(auth -> auth.lasts(now))
+                    .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
             Map<String, PartnerTerritory> territories = TerritoryQueries.byParty(session, given);
             Map<String, Long> sites = new SiteRows(session).countsByPartner(Sql.of("party IN (?)", parties));
             Map<String, Long> items = channel.isOwn()
-                    ? items(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties)).sums(session)
+                    ? items(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties))
+                            .sums(session)
                     : Map.of();
             Function<String, Receipts> receipts = receipts(session, parties);
             Set<String> codeReaders = new PartnerRows(session).codeReadersAmong(parties);
@@ -237,8 +273,14 @@ public class ListingTiers {
                                 brand,
                                 entry.parent(),
                                 channel.directory().level(entry),
-                                own.stream().flatMap(auth -> auth.regions().stream()).distinct().sorted().toList(),
-                                territories.getOrDefault(party, PartnerTerritory.NONE).lasting(now),
+                                own.stream()
+                                        .flatMap(auth -> auth.regions().stream())
+                                        .distinct()
+                                        .sorted()
+                                        .toList(),
+                                territories
+                                        .getOrDefault(party, PartnerTerritory.NONE)
+                                        .lasting(now),
                                 own.stream().anyMatch(auth -> auth.acts().contains("authorise")),
                                 sites.getOrDefault(party, 0L),
                                 items.getOrDefault(party, 0L),
@@ -247,7 +289,10 @@ public class ListingTiers {
                                 listed ? PartnershipState.ACTIVE : states.apply(party),
                                 channel.isOwn(),
                                 codeReaders.contains(party),
-                                channel.directory().find(entry.parent()).map(PartnerEntry::name).orElse(""),
+                                channel.directory()
+                                        .find(entry.parent())
+                                        .map(PartnerEntry::name)
+                                        .orElse(""),
                                 entry.details());
                     })
                     .toList();
@@ -257,6 +302,8 @@ public class ListingTiers {
     private static Function<String, Receipts> receipts(Session session, List<String> parties) {
         Set<String> calledSilent = new PartnerRows(session).calledSilentAmong(parties);
         Set<String> silent = Arrivals.silentAmong(session, parties);
-        return party -> calledSilent.contains(party) ? Receipts.NOT_EXPECTED : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;
+        return party -> calledSilent.contains(party)
+                ? Receipts.NOT_EXPECTED
+                : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;
     }
 }

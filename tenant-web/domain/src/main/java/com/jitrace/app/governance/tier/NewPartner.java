@@ -13,7 +13,13 @@ import java.util.function.Supplier;
  * @param organisation empty for one that is only listed
  */
 record NewPartner(PartnerEntry entry, Preset preset, TerritoryGrant grant, Optional<OrganisationId> organisation) {
-    static NewPartner of(Patron patron, String name, PartnerForm form, Optional<OrganisationId> organisation, Supplier<String> newId, long now) {
+    static NewPartner of(
+            Patron patron,
+            String name,
+            PartnerForm form,
+            Optional<OrganisationId> organisation,
+            Supplier<String> newId,
+            long now) {
         String party = newId.get();
         return new NewPartner(
                 new PartnerEntry(party, name, patron.asParent(), form.details()),
@@ -32,6 +38,8 @@ record NewPartner(PartnerEntry entry, Preset preset, TerritoryGrant grant, Optio
 
     /** What its admission commits to. A listed partner refers to its own party: without a reference, its name would be taken for an organisation's. */
     CanonicalJson named() {
-        return CanonicalJson.EMPTY.with("name", entry.name()).with("reference", organisation.map(OrganisationId::value).orElse(party()));
+        return CanonicalJson.EMPTY
+                .with("name", entry.name())
+                .with("reference", organisation.map(OrganisationId::value).orElse(party()));
     }
 }

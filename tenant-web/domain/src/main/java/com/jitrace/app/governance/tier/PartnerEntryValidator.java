@@ -41,7 +41,8 @@ final class PartnerEntryValidator {
         if (text.length() > charactersMax) {
             return Optional.of(FieldFault.of(field, "partners.too-long", charactersMax));
         }
-        return Optional.of(FieldFault.of(field, "partners.rounded", text)).filter(any -> ROUNDED.matcher(text).matches());
+        return Optional.of(FieldFault.of(field, "partners.rounded", text))
+                .filter(any -> ROUNDED.matcher(text).matches());
     }
 
     /** A name that is stored already passes, whatever it is. */
@@ -49,12 +50,14 @@ final class PartnerEntryValidator {
         List<FieldFault> faults = new ArrayList<>(ofDetails(entry.details()));
         Optional<PartnerEntry> stored = directory.find(entry.party());
         boolean sameName = stored.filter(one -> one.name().equals(entry.name())).isPresent();
-        boolean wasNumbered = stored.filter(one -> !one.details().number().isEmpty()).isPresent();
+        boolean wasNumbered =
+                stored.filter(one -> !one.details().number().isEmpty()).isPresent();
         if (!sameName && !NAME.matcher(entry.name()).matches()) {
             faults.add(FieldFault.of("name", "partners.name-bad").withCode("apply.name-bad"));
         } else if ((!sameName || wasNumbered)
                 && entry.details().number().isEmpty()
-                && directory.named(entry.name()).stream().anyMatch(other -> !other.party().equals(entry.party()))) {
+                && directory.named(entry.name()).stream()
+                        .anyMatch(other -> !other.party().equals(entry.party()))) {
             faults.add(FieldFault.of("name", "partners.name-taken").withCode("apply.name-taken"));
         }
         ofNumber(entry, directory).ifPresent(faults::add);
@@ -62,7 +65,8 @@ final class PartnerEntryValidator {
     }
 
     static Optional<FieldFault> ofNumber(PartnerEntry entry, PartnerDirectory directory) {
-        return directory.numbered(entry.details().number())
+        return directory
+                .numbered(entry.details().number())
                 .filter(other -> !other.party().equals(entry.party()))
                 .map(other -> FieldFault.of(NUMBER, "partners.number-taken", other.name()));
     }

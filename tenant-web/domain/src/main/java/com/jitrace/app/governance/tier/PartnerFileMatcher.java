@@ -26,19 +26,23 @@ final class PartnerFileMatcher {
 
     /** Empty for a new partner. A partner that has no number yet takes that of the row with its name. */
     Optional<PartnerEntry> match(PartnerFileRow row) {
-        List<PartnerEntry> meant = directory.numbered(row.number())
+        List<PartnerEntry> meant = directory
+                .numbered(row.number())
                 .map(List::of)
                 .orElseGet(() -> directory.named(row.form().name()).stream()
-                        .filter(named -> row.number().isEmpty() || named.details().number().isEmpty())
+                        .filter(named -> row.number().isEmpty()
+                                || named.details().number().isEmpty())
                         .toList());
         if (meant.size() > 1) {
-            check.fault(row.locate(FieldFault.of("name", "tiers.file-unclear", row.form().name())));
+            check.fault(row.locate(
+                    FieldFault.of("name", "tiers.file-unclear", row.form().name())));
         }
         Optional<PartnerEntry> found = meant.stream().findFirst();
         // a row of an earlier upload that comes twice without a number does no harm
         if (found.isEmpty() || !row.number().isEmpty() || !row.form().details().equals(PartnerDetails.NONE)) {
-            earlierLine(row, found).ifPresent(first ->
-                    check.fault(row.locate(FieldFault.of(row.number().isEmpty() ? "name" : PartnerEntryValidator.NUMBER, "list.twice", first))));
+            earlierLine(row, found)
+                    .ifPresent(first -> check.fault(row.locate(FieldFault.of(
+                            row.number().isEmpty() ? "name" : PartnerEntryValidator.NUMBER, "list.twice", first))));
         }
         return found;
     }
@@ -53,12 +57,14 @@ final class PartnerFileMatcher {
                         "organisation ", form.login().isEmpty() ? "" : PartnerDirectory.nameKey(form.name()))
                 .forEach((kind, key) -> {
                     if (!key.isEmpty()) {
-                        Optional.ofNullable(firstLines.putIfAbsent(kind + key, row.line())).ifPresent(lines::add);
+                        Optional.ofNullable(firstLines.putIfAbsent(kind + key, row.line()))
+                                .ifPresent(lines::add);
                     }
                 });
         // only numbers tell two partners of one name apart
         Optional.ofNullable(firstOfName.putIfAbsent(PartnerDirectory.nameKey(form.name()), row))
-                .filter(first -> !form.name().isEmpty() && (first.number().isEmpty() || row.number().isEmpty()))
+                .filter(first -> !form.name().isEmpty()
+                        && (first.number().isEmpty() || row.number().isEmpty()))
                 .ifPresent(first -> lines.add(first.line()));
         return lines.stream().min(Comparator.naturalOrder());
     }

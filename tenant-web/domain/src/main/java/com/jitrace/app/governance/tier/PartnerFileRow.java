@@ -1,6 +1,5 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -8,6 +7,7 @@ import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.text.Spelling;
@@ -28,7 +28,8 @@ record PartnerFileRow(int line, PartnerForm form) {
     private static final String NUMBER = "partner-number";
 
     static final List<FileField> OF_EVERY_PATRON = List.of(
-            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME).required(),
+            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME)
+                    .required(),
             FileField.of("login", Header.LOGIN),
             FileField.of("kind", Header.TYPE, Header.ROLE),
             FileField.of("places", Header.SALES_AREA, Header.PLACES),
@@ -58,10 +59,17 @@ record PartnerFileRow(int line, PartnerForm form) {
                         "",
                         row.text("kind").isEmpty() ? Preset.DISTRIBUTOR.name() : row.text("kind"),
                         row.text("places"),
-                        row.text("days").isEmpty() ? PartnerForm.USUAL_DAYS : WrittenNumber.count(row.text("days")).orElse(0),
+                        row.text("days").isEmpty()
+                                ? PartnerForm.USUAL_DAYS
+                                : WrittenNumber.count(row.text("days")).orElse(0),
                         admits.orElse(false),
                         patron.isBrand()
-                                ? PartnerDetails.typed(row.text(NUMBER), row.text("contact"), row.text("phone"), row.text("address"), row.text("salesperson"))
+                                ? PartnerDetails.typed(
+                                        row.text(NUMBER),
+                                        row.text("contact"),
+                                        row.text("phone"),
+                                        row.text("address"),
+                                        row.text("salesperson"))
                                 : PartnerDetails.NONE));
     }
 
@@ -79,14 +87,18 @@ record PartnerFileRow(int line, PartnerForm form) {
         return RowChange.of(form.name())
                 .withAll(Map.of(), texts(form.details()))
                 .with("login", form.login())
-                .with("kind", Translated.of("tiers.kind." + Preset.named(form.kind()).orElseThrow()))
+                .with(
+                        "kind",
+                        Translated.of("tiers.kind." + Preset.named(form.kind()).orElseThrow()))
                 .with("places", names(TypedAreas.read(form.places()).codes()))
                 .with("days", String.valueOf(form.days()))
                 .with("admits", Translated.of(form.admitsOthers() ? "table.yes" : "table.no"));
     }
 
     static RowChange describe(PartnerEntry before, PartnerEntry after) {
-        return RowChange.of(after.name()).with("name", before.name(), after.name()).withAll(texts(before.details()), texts(after.details()));
+        return RowChange.of(after.name())
+                .with("name", before.name(), after.name())
+                .withAll(texts(before.details()), texts(after.details()));
     }
 
     static Translated names(Set<String> areas) {
@@ -97,7 +109,16 @@ record PartnerFileRow(int line, PartnerForm form) {
     }
 
     private static Map<String, String> texts(PartnerDetails details) {
-        return Map.of(NUMBER, details.number(), "contact", details.contact(), "phone", details.phone(),
-                "address", details.address(), "salesperson", details.salesperson());
+        return Map.of(
+                NUMBER,
+                details.number(),
+                "contact",
+                details.contact(),
+                "phone",
+                details.phone(),
+                "address",
+                details.address(),
+                "salesperson",
+                details.salesperson());
     }
 }

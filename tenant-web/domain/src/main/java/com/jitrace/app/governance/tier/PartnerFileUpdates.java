@@ -36,7 +36,12 @@ final class PartnerFileUpdates {
     private final List<Move> moves = new ArrayList<>();
 
     /** @param territories by party; none for a partnership that has ended */
-    PartnerFileUpdates(FileCheck check, PartnerDirectory directory, Function<String, PartnerTerritory> territories, Supplier<String> newId, long now) {
+    PartnerFileUpdates(
+            FileCheck check,
+            PartnerDirectory directory,
+            Function<String, PartnerTerritory> territories,
+            Supplier<String> newId,
+            long now) {
         this.check = check;
         this.directory = directory;
         this.territories = territories;
@@ -46,8 +51,13 @@ final class PartnerFileUpdates {
 
     void add(PartnerFileRow row, PartnerEntry before) {
         PartnerForm form = row.form();
-        boolean renames = !form.name().isEmpty() && directory.numbered(row.number()).isPresent();
-        PartnerEntry after = new PartnerEntry(before.party(), renames ? form.name() : before.name(), before.parent(), form.details().or(before.details()));
+        boolean renames =
+                !form.name().isEmpty() && directory.numbered(row.number()).isPresent();
+        PartnerEntry after = new PartnerEntry(
+                before.party(),
+                renames ? form.name() : before.name(),
+                before.parent(),
+                form.details().or(before.details()));
         PartnerEntryValidator.of(after, directory).forEach(fault -> check.fault(row.locate(fault)));
         RowChange change = PartnerFileRow.describe(before, after);
         if (row.number().isEmpty()) {
@@ -71,18 +81,22 @@ final class PartnerFileUpdates {
         }
         PartnerTerritory territory = territories.apply(partner.party());
         Set<String> present = Set.copyOf(territory.lasting(now));
-        List<TerritoryGrant> renewed = TerritoryGrant.renewals(territory, typed.areas(), Duration.ofDays(form.days()), now, newId);
+        List<TerritoryGrant> renewed =
+                TerritoryGrant.renewals(territory, typed.areas(), Duration.ofDays(form.days()), now, newId);
         renewals.addAll(renewed);
         RowChange change = renewed.isEmpty() ? ofDetails : ofDetails.with("days", String.valueOf(form.days()));
         if (present.isEmpty() && renewed.isEmpty()) {
             check.note(Sentence.of("tiers.file-not-authorised", partner.name()));
-        } else if (!typed.isBlank() && !typed.areas().equals(present) && !typed.areas().equals(territory.present("", now))) {
+        } else if (!typed.isBlank()
+                && !typed.areas().equals(present)
+                && !typed.areas().equals(territory.present("", now))) {
             if (TerritoryService.liesBeyondDistributor(territory, typed.areas(), now)) {
                 check.fault(row.locate(FieldFault.of("places", "territory.beyond-distributor")));
             } else if (!present.isEmpty()) {
                 moves.add(new Move(partner, form.places()));
             }
-            return change.with("places", PartnerFileRow.names(territory.present("", now)), PartnerFileRow.names(typed.areas()));
+            return change.with(
+                    "places", PartnerFileRow.names(territory.present("", now)), PartnerFileRow.names(typed.areas()));
         }
         return change;
     }

@@ -21,10 +21,17 @@ import java.util.stream.Collectors;
  * @param details only a brand gives them
  */
 public record PartnerForm(
-        String name, String login, String reference, String kind, String places, int days, boolean admitsOthers, PartnerDetails details) {
+        String name,
+        String login,
+        String reference,
+        String kind,
+        String places,
+        int days,
+        boolean admitsOthers,
+        PartnerDetails details) {
     public static final int USUAL_DAYS = 365;
     static final int DAYS_MAX = 3_650;
- private static final int MARKET_CHARACTERS_MAX = 100;
+    private static final int MARKET_CHARACTERS_MAX = 100;
 
     public PartnerForm {
         name = tidyName(name);
@@ -32,12 +39,15 @@ public record PartnerForm(
         reference = reference.strip();
     }
 
-    public PartnerForm(String name, String login, String reference, String kind, String places, int days, boolean admitsOthers) {
+    public PartnerForm(
+            String name, String login, String reference, String kind, String places, int days, boolean admitsOthers) {
         this(name, login, reference, kind, places, days, admitsOthers, PartnerDetails.NONE);
     }
 
     static String tidyName(String typed) {
-        return Normalizer.normalize(typed, Normalizer.Form.NFC).replaceAll("\\p{Zs}", " ").strip();
+        return Normalizer.normalize(typed, Normalizer.Form.NFC)
+                .replaceAll("\\p{Zs}", " ")
+                .strip();
     }
 
     /** Whether it gets no organisation. */
@@ -54,11 +64,14 @@ public record PartnerForm(
                 .sorted()
                 .map(area -> Regions.shortName(area, Language.ENGLISH))
                 .collect(Collectors.joining(", "));
-        return market.substring(0, Math.min(market.length(), MARKET_CHARACTERS_MAX)).strip();
+        return market.substring(0, Math.min(market.length(), MARKET_CHARACTERS_MAX))
+                .strip();
     }
 
     Optional<FieldFault> faultOfDays() {
-        return days < 1 || days > DAYS_MAX ? Optional.of(FieldFault.of("days", "tiers.days-bad", DAYS_MAX)) : Optional.empty();
+        return days < 1 || days > DAYS_MAX
+                ? Optional.of(FieldFault.of("days", "tiers.days-bad", DAYS_MAX))
+                : Optional.empty();
     }
 
     boolean isWorkshop() {

@@ -60,7 +60,13 @@ public class PartnerImporter implements Importer {
     private final Partnerships partnerships;
 
     @Inject
-    PartnerImporter(UnitOfWork unitOfWork, Patrons patrons, AdmittingPartners admitting, DirectoryWriter writer, TerritoryService territories, Partnerships partnerships) {
+    PartnerImporter(
+            UnitOfWork unitOfWork,
+            Patrons patrons,
+            AdmittingPartners admitting,
+            DirectoryWriter writer,
+            TerritoryService territories,
+            Partnerships partnerships) {
         this.unitOfWork = unitOfWork;
         this.patrons = patrons;
         this.admitting = admitting;
@@ -86,7 +92,9 @@ public class PartnerImporter implements Importer {
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
-        return patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent() ? PartnerFileRow.OF_BRAND : PartnerFileRow.OF_EVERY_PATRON;
+        return patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent()
+                ? PartnerFileRow.OF_BRAND
+                : PartnerFileRow.OF_EVERY_PATRON;
     }
 
     @Override
@@ -104,9 +112,12 @@ public class PartnerImporter implements Importer {
         check.askAbout(Header.EXPIRES);
         check.askAboutStatus();
         PartnerDirectory directory = writer.directoryOf(patron);
-        List<PartnerFileRow> rows = check.wholeRows().stream().map(row -> PartnerFileRow.read(row, patron, check)).toList();
+        List<PartnerFileRow> rows = check.wholeRows().stream()
+                .map(row -> PartnerFileRow.read(row, patron, check))
+                .toList();
         PartnerFileMatcher matcher = new PartnerFileMatcher(check, directory);
-        PartnerFileUpdates updates = new PartnerFileUpdates(check, directory, lastingTerritories(rows), unitOfWork::newId, unitOfWork.now());
+        PartnerFileUpdates updates =
+                new PartnerFileUpdates(check, directory, lastingTerritories(rows), unitOfWork::newId, unitOfWork.now());
         List<PartnerForm> added = new ArrayList<>();
         for (int done = 0; done < rows.size(); done++) {
             check.progress(done);
@@ -117,7 +128,10 @@ public class PartnerImporter implements Importer {
                 added.add(row.form());
             } else if (row.form().details().equals(PartnerDetails.NONE)) {
                 check.noteOnce(Sentence.of("tiers.file-skips"));
-                check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(row.form().name()));
+                check.row(
+                        row.line(),
+                        RowEffect.SKIP,
+                        () -> RowChange.of(row.form().name()));
             } else {
                 updates.add(row, known.get());
             }
@@ -132,9 +146,12 @@ public class PartnerImporter implements Importer {
 
     /** Only rows with numbers ask for them. */
     private Function<String, PartnerTerritory> lastingTerritories(List<PartnerFileRow> rows) {
-        Map<String, PartnerTerritory> all = rows.stream().allMatch(row -> row.number().isEmpty()) ? Map.of() : territories.all();
+        Map<String, PartnerTerritory> all =
+                rows.stream().allMatch(row -> row.number().isEmpty()) ? Map.of() : territories.all();
         Function<String, PartnershipState> states = partnerships.states(List.copyOf(all.keySet()));
-        return party -> states.apply(party) == PartnershipState.ENDED ? PartnerTerritory.NONE : all.getOrDefault(party, PartnerTerritory.NONE);
+        return party -> states.apply(party) == PartnershipState.ENDED
+                ? PartnerTerritory.NONE
+                : all.getOrDefault(party, PartnerTerritory.NONE);
     }
 
     private void checkNew(Patron patron, PartnerFileRow row, PartnerDirectory directory, FileCheck check) {
@@ -143,7 +160,9 @@ public class PartnerImporter implements Importer {
         List<FieldFault> ofName = form.name().isEmpty() && form.isListed()
                 ? List.of(FieldFault.of("name", "apply.name-bad"))
                 : admitting.faultsOfName(patron, form, directory);
-        Stream.concat(ofName.stream(), patron.faults(form).stream()).map(row::locate).forEach(check::fault);
+        Stream.concat(ofName.stream(), patron.faults(form).stream())
+                .map(row::locate)
+                .forEach(check::fault);
         check.row(row.line(), RowEffect.ADD, row::describeAsNew);
     }
 
@@ -154,14 +173,17 @@ public class PartnerImporter implements Importer {
                 .map(form -> NewPartner.of(patron, form.name(), form, Optional.empty(), unitOfWork::newId, now))
                 .toList();
         if ((!listed.isEmpty() || !updates.changed().isEmpty())
-                && writer.write(patron, new DirectoryChange(listed, updates.changed(), updates.renewals()), run) instanceof ListOutcome.NotStored) {
+                && writer.write(patron, new DirectoryChange(listed, updates.changed(), updates.renewals()), run)
+                        instanceof ListOutcome.NotStored) {
             return ListOutcome.NotStored.of("", "tiers.file-overtaken");
         }
         int done = listed.size();
         for (PartnerFileUpdates.Move move : updates.moves()) {
             run.progress(done++);
-            if (!(territories.move(move.partner().party(), move.places(), Optional.empty()) instanceof TerritoryService.Moved moved)) {
-                return ListOutcome.NotStored.of("name", "tiers.file-stopped", move.partner().name());
+            if (!(territories.move(move.partner().party(), move.places(), Optional.empty())
+                    instanceof TerritoryService.Moved moved)) {
+                return ListOutcome.NotStored.of(
+                        "name", "tiers.file-stopped", move.partner().name());
             }
             note(run, new ListOutcome.Stored(List.of(), 0, 0, moved.submissions()));
         }

@@ -38,7 +38,13 @@ public class PartnerLinkService {
     private final Projector projector;
 
     @Inject
-    PartnerLinkService(Clock clock, Patrons patrons, PartnerRequests requests, ListedPartnerUpgrade upgrade, Partners partners, Projector projector) {
+    PartnerLinkService(
+            Clock clock,
+            Patrons patrons,
+            PartnerRequests requests,
+            ListedPartnerUpgrade upgrade,
+            Partners partners,
+            Projector projector) {
         this.clock = clock;
         this.patrons = patrons;
         this.requests = requests;
@@ -66,15 +72,19 @@ public class PartnerLinkService {
         OrganisationId brand = patron.party().tenant();
         Optional<String> refusal = patrons.isBrandSuspended(patron)
                 ? Optional.of(Suspension.REFUSAL)
-                : requests.againstNumber(brand).filter(any -> listed.organisationId().isEmpty());
+                : requests.againstNumber(brand)
+                        .filter(any -> listed.organisationId().isEmpty());
         if (refusal.isPresent()) {
             return new NotLinked(FieldFault.of("", refusal.get()));
         }
-        return outcome(partners.directory(brand).find(listed.partyId())
-                .flatMap(entry -> upgrade.prepare(brand, listed).flatMap(id -> join(brand, id, entry, listed.preset()))));
+        return outcome(partners.directory(brand)
+                .find(listed.partyId())
+                .flatMap(entry ->
+                        upgrade.prepare(brand, listed).flatMap(id -> join(brand, id, entry, listed.preset()))));
     }
 
-    private Optional<String> join(OrganisationId brand, OrganisationId organisation, PartnerEntry entry, Preset preset) {
+    private Optional<String> join(
+            OrganisationId brand, OrganisationId organisation, PartnerEntry entry, Preset preset) {
         requests.createAdmitted(brand, organisation, entry.name());
         upgrade.connect(brand, organisation, entry.party());
         partners.add(brand, entry.party(), entry.name(), entry.parent(), clock.millis());

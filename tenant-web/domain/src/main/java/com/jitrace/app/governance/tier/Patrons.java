@@ -79,8 +79,6 @@ public class Patrons {
         return unitOfWork.readDatabaseOf(patron.party().tenant(), Suspension::isInForce);
     }
 
-    
-
     /** @param id "" if there is only one */
     Optional<Patron> find(String id) {
         List<Patron> all = all();

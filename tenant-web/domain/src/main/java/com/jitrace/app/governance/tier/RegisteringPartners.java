@@ -28,19 +28,14 @@ class RegisteringPartners implements PreSubmitDelivery {
     private final Organisations organisations;
     private final Partners partners;
     private final PartnerRequests requests;
-    
 
     @Inject
     RegisteringPartners(
-            UnitOfWork unitOfWork,
-            Organisations organisations,
-            Partners partners,
-            PartnerRequests requests) {
+            UnitOfWork unitOfWork, Organisations organisations, Partners partners, PartnerRequests requests) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
         this.requests = requests;
-        
     }
 
     @Override
@@ -50,19 +45,32 @@ class RegisteringPartners implements PreSubmitDelivery {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        List<Admit> admissions = statements.stream().filter(Admit.class::isInstance).map(Admit.class::cast).toList();
+        List<Admit> admissions = statements.stream()
+                .filter(Admit.class::isInstance)
+                .map(Admit.class::cast)
+                .toList();
         if (admissions.isEmpty()) {
             return;
         }
         Map<String, Opening> names = unitOfWork
-                .readDatabaseOf(from, session -> Opening.read(session, admissions.stream().map(Admit::nameCommit).toList()))
+                .readDatabaseOf(
+                        from,
+                        session -> Opening.read(
+                                session,
+                                admissions.stream().map(Admit::nameCommit).toList()))
                 .stream()
                 .collect(Collectors.toMap(Opening::commitment, opening -> opening));
-        String parent = from.equals(tenant) ? "" : organisations.findParty(from, tenant, PartyScope.ANY).orElseThrow().id();
+        String parent = from.equals(tenant)
+                ? ""
+                : organisations
+                        .findParty(from, tenant, PartyScope.ANY)
+                        .orElseThrow()
+                        .id();
         List<PartnerEntry> listed = new ArrayList<>();
         for (Admit admission : admissions) {
             Optional.ofNullable(names.get(admission.nameCommit())).ifPresent(named -> {
-                PartnerEntry entry = new PartnerEntry(admission.party(), named.text("name"), parent, PartnerDetails.NONE);
+                PartnerEntry entry =
+                        new PartnerEntry(admission.party(), named.text("name"), parent, PartnerDetails.NONE);
                 if (named.text("reference").equals(admission.party())) {
                     listed.add(entry);
                 } else {
@@ -81,12 +89,16 @@ class RegisteringPartners implements PreSubmitDelivery {
             return organisations.find(new OrganisationId(named.text("reference")));
         }
         // rows of earlier versions have only the names
-        return organisations.named(named.text("organisation").isEmpty() ? named.text("name") : named.text("organisation"));
+        return organisations.named(
+                named.text("organisation").isEmpty() ? named.text("name") : named.text("organisation"));
     }
 
     private void register(OrganisationId brand, Organisation partner, PartnerEntry entry) {
         // the operators may have admitted it in the same moment, under another party
-        if (organisations.party(partner.id(), brand, "partner", entry.party()).id().equals(entry.party())) {
+        if (organisations
+                .party(partner.id(), brand, "partner", entry.party())
+                .id()
+                .equals(entry.party())) {
             partners.add(brand, entry.party(), entry.name(), entry.parent(), unitOfWork.now());
         }
         requests.admitted(brand, partner.id());

@@ -51,7 +51,9 @@ class Revocations {
     /** The signed-in organisation's party for the brand of this partner. */
     Party ownParty(String partner) {
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
-                .filter(own -> unitOfWork.readDatabaseOf(own.tenant(), session -> new PartnerRows(session).name(partner)).isPresent())
+                .filter(own -> unitOfWork
+                        .readDatabaseOf(own.tenant(), session -> new PartnerRows(session).name(partner))
+                        .isPresent())
                 .findFirst()
                 .orElseThrow();
     }
@@ -75,9 +77,14 @@ class Revocations {
         before.stream().filter(auth -> gone.contains(auth.id())).forEach(auth -> ended.add(auth.toParty()));
         before.stream().filter(auth -> !gone.contains(auth.id())).forEach(auth -> ended.remove(auth.toParty()));
         for (String id : ended) {
-            organisations.partyById(id).ifPresentOrElse(
-                    party -> partnerships.end(party, party.organisation().equals(unitOfWork.user().organisation())),
-                    () -> partnerships.endListed(by.tenant(), id));
+            organisations
+                    .partyById(id)
+                    .ifPresentOrElse(
+                            party -> partnerships.end(
+                                    party,
+                                    party.organisation()
+                                            .equals(unitOfWork.user().organisation())),
+                            () -> partnerships.endListed(by.tenant(), id));
         }
         return revoked.submissions();
     }

@@ -90,7 +90,9 @@ public class FollowingChanges {
                 .of(
                         who.organisation(),
                         Sql.of(
-                                OWN, ReadModel.rightsHeight(), Duration.ofMillis(clock.millis()).toDays(),
+                                OWN,
+                                ReadModel.rightsHeight(),
+                                Duration.ofMillis(clock.millis()).toDays(),
                                 SupplyRows.OPEN_COUNT,
                                 Sql.joined(
                                         ", ",

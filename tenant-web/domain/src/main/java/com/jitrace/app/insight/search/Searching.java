@@ -189,7 +189,10 @@ public class Searching {
         return rows(
                 Hit.Kind.PARTNER,
                 Sql.of(
-                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name", Sql.containing(text), Sql.containing(text), text));
+                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
+                        Sql.containing(text),
+                        Sql.containing(text),
+                        text));
     }
 
     private List<Hit> reports(String text) {

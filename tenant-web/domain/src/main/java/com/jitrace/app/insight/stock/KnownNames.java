@@ -44,8 +44,8 @@ public class KnownNames {
     private final Map<List<String>, Sql> batches = new HashMap<>();
     private @Nullable List<Party> own;
     private @Nullable Map<String, String> names;
- private @Nullable Map<String, String> others;
- private @Nullable PartnerDirectory directory;
+    private @Nullable Map<String, String> others;
+    private @Nullable PartnerDirectory directory;
     private final QueryCache cache;
 
     @Inject
@@ -83,7 +83,8 @@ public class KnownNames {
 
     /** One of those, without going through all. */
     public Optional<String> party(String id) {
-        return Optional.ofNullable(others().get(id)).or(() -> directory().find(id).map(PartnerEntry::name));
+        return Optional.ofNullable(others().get(id))
+                .or(() -> directory().find(id).map(PartnerEntry::name));
     }
 
     /** Its own partners. */
@@ -109,11 +110,11 @@ public class KnownNames {
                 }
             }
             others = all;
- }
- return others;
- }
+        }
+        return others;
+    }
 
- /** The organisation's own products, by their id. */
+    /** The organisation's own products, by their id. */
     public Map<String, BatchProduct> ownProducts() {
         OrganisationId self = user.required().organisation();
         return databases.read(

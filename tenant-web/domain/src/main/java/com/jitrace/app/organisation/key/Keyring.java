@@ -30,16 +30,33 @@ public class Keyring {
     /** The party's signing key; the first call creates it. */
     public PartyKey partyKey(Session session, OrganisationId organisation, String partyId, OrganisationId tenant) {
         PartyKey found = session.find(PartyKey.class, partyId);
-        return found != null ? found : takeOver(session, organisation, partyId, tenant, OrganisationId.random(random).value(), random());
+        return found != null
+                ? found
+                : takeOver(
+                        session,
+                        organisation,
+                        partyId,
+                        tenant,
+                        OrganisationId.random(random).value(),
+                        random());
     }
 
     /** Stores the key of a party that is on the chain already; repeatable. */
-    public PartyKey takeOver(Session session, OrganisationId organisation, String partyId, OrganisationId tenant, String keyId, byte[] seed) {
+    public PartyKey takeOver(
+            Session session,
+            OrganisationId organisation,
+            String partyId,
+            OrganisationId tenant,
+            String keyId,
+            byte[] seed) {
         PartyKey found = session.find(PartyKey.class, partyId);
         if (found != null) {
             return found;
         }
-        PartyKey added = new PartyKey(partyId, tenant.value(), keyId,
+        PartyKey added = new PartyKey(
+                partyId,
+                tenant.value(),
+                keyId,
                 publicKey(seed),
                 Wrapping.wrap(
                         organisationKey(session, organisation),

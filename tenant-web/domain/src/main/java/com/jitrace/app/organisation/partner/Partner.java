@@ -12,8 +12,6 @@ public class Partner {
     private String partyId;
 
     private String name;
-    
-    
 
     @SuppressWarnings("NullAway.Init")
     protected Partner() {}

@@ -10,8 +10,10 @@ public record PartnerDetails(String number, String contact, String phone, String
     public static final PartnerDetails NONE = new PartnerDetails("", "", "", "", "");
 
     /** From what was typed, or stands in a file's cells. */
-    public static PartnerDetails typed(String number, String contact, String phone, String address, String salesperson) {
-        return new PartnerDetails(line(Spelling.plain(number)), line(contact), line(phone), line(address), line(salesperson));
+    public static PartnerDetails typed(
+            String number, String contact, String phone, String address, String salesperson) {
+        return new PartnerDetails(
+                line(Spelling.plain(number)), line(contact), line(phone), line(address), line(salesperson));
     }
 
     private static String line(String text) {

@@ -33,7 +33,8 @@ public final class PartnerDirectory {
         all.stream()
                 .filter(entry -> !entry.details().number().isEmpty())
                 .forEach(entry -> byNumber.put(numberKey(entry.details().number()), entry));
-        searchable = all.stream().map(entry -> new Searchable(entry, text(entry))).toList();
+        searchable =
+                all.stream().map(entry -> new Searchable(entry, text(entry))).toList();
     }
 
     /** Chinese by pinyin, and digits as numbers. */
@@ -60,7 +61,13 @@ public final class PartnerDirectory {
 
     private static String text(PartnerEntry entry) {
         PartnerDetails details = entry.details();
-        return Stream.of(entry.name(), details.number(), details.contact(), details.phone(), details.address(), details.salesperson())
+        return Stream.of(
+                        entry.name(),
+                        details.number(),
+                        details.contact(),
+                        details.phone(),
+                        details.address(),
+                        details.salesperson())
                 .map(PartnerDirectory::nameKey)
                 .collect(Collectors.joining(" "));
     }
@@ -99,7 +106,9 @@ public final class PartnerDirectory {
         if (byParty.containsKey(text)) {
             return find(text).stream();
         }
-        List<String> words = Stream.of(Spelling.plain(text).split("\\s+")).map(PartnerDirectory::nameKey).toList();
+        List<String> words = Stream.of(Spelling.plain(text).split("\\s+"))
+                .map(PartnerDirectory::nameKey)
+                .toList();
         List<PartnerEntry> exact = called(text);
         Set<PartnerEntry> first = Set.copyOf(exact);
         return Stream.concat(
@@ -136,6 +145,7 @@ public final class PartnerDirectory {
 
     /** What a partner may know of the directory: those below it, without the brand's details. */
     public PartnerDirectory partOf(String party) {
-        return new PartnerDirectory(below(party).stream().map(PartnerEntry::withoutDetails).toList());
+        return new PartnerDirectory(
+                below(party).stream().map(PartnerEntry::withoutDetails).toList());
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.partner;
 
-
 /**
  * A partner in its brand's directory.
  *

@@ -11,13 +11,21 @@ import org.hibernate.Session;
 @Dependent
 public class PartnerRepository {
     private static final int BYTES_PER_ENTRY = 1_000;
-    private static final QueryCache.Query<PartnerDirectory> DIRECTORY =
-            new QueryCache.Query<>(directory -> BYTES_PER_ENTRY * directory.all().size(), "partner");
+    private static final QueryCache.Query<PartnerDirectory> DIRECTORY = new QueryCache.Query<>(
+            directory -> BYTES_PER_ENTRY * directory.all().size(), "partner");
 
     private record Stored(
-            String partyId, String name, String parent, String number, String contact, String phone, String address, String salesperson) {
+            String partyId,
+            String name,
+            String parent,
+            String number,
+            String contact,
+            String phone,
+            String address,
+            String salesperson) {
         PartnerEntry entry() {
-            return new PartnerEntry(partyId, name, parent, new PartnerDetails(number, contact, phone, address, salesperson));
+            return new PartnerEntry(
+                    partyId, name, parent, new PartnerDetails(number, contact, phone, address, salesperson));
         }
     }
 
@@ -32,9 +40,16 @@ public class PartnerRepository {
 
     /** From the cache, unless a transaction is open. */
     public PartnerDirectory directory() {
-        return cache.get(session, DIRECTORY, List.of(), () -> new PartnerDirectory(
-                Sql.of("SELECT party_id, name, parent, number, contact, phone, address, salesperson FROM partner ORDER BY party_id")
-                        .list(session, Stored.class).stream().map(Stored::entry).toList()));
+        return cache.get(
+                session,
+                DIRECTORY,
+                List.of(),
+                () -> new PartnerDirectory(Sql.of(
+                                "SELECT party_id, name, parent, number, contact, phone, address, salesperson FROM partner ORDER BY party_id")
+                        .list(session, Stored.class)
+                        .stream()
+                        .map(Stored::entry)
+                        .toList()));
     }
 
     /** Without the cache, so also for a partner that another web node has just added. */
@@ -54,8 +69,11 @@ public class PartnerRepository {
 
     /** Adds partners, or replaces their names and details. */
     public void store(List<PartnerEntry> entries, long now) {
-        insert(entries, now, "name = VALUES(name), number = VALUES(number), contact = VALUES(contact), phone = VALUES(phone),"
-                + " address = VALUES(address), salesperson = VALUES(salesperson)");
+        insert(
+                entries,
+                now,
+                "name = VALUES(name), number = VALUES(number), contact = VALUES(contact), phone = VALUES(phone),"
+                        + " address = VALUES(address), salesperson = VALUES(salesperson)");
     }
 
     private void insert(List<PartnerEntry> entries, long now, String ifThere) {
@@ -63,8 +81,16 @@ public class PartnerRepository {
                 session,
                 "INSERT INTO partner (party_id, name, parent, number, contact, phone, address, salesperson, created_at)",
                 entries.stream()
-                        .map(one -> List.<Object>of(one.party(), one.name(), one.parent(), one.details().number(), one.details().contact(),
-                                one.details().phone(), one.details().address(), one.details().salesperson(), now))
+                        .map(one -> List.<Object>of(
+                                one.party(),
+                                one.name(),
+                                one.parent(),
+                                one.details().number(),
+                                one.details().contact(),
+                                one.details().phone(),
+                                one.details().address(),
+                                one.details().salesperson(),
+                                now))
                         .toList(),
                 " ON DUPLICATE KEY UPDATE " + ifThere);
     }

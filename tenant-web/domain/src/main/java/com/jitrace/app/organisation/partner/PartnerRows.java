@@ -20,7 +20,8 @@ public record PartnerRows(Session session) {
     }
 
     public Set<String> calledSilentAmong(Collection<String> parties) {
- return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE silent AND party_id IN (?)", parties).texts(session));
+        return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE silent AND party_id IN (?)", parties)
+                .texts(session));
     }
 
     public void setSilent(String party, boolean silent) {
@@ -35,7 +36,8 @@ public record PartnerRows(Session session) {
     }
 
     public Set<String> codeReadersAmong(Collection<String> parties) {
-        return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE reads_codes AND party_id IN (?)", parties).texts(session));
+        return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE reads_codes AND party_id IN (?)", parties)
+                .texts(session));
     }
 
     public void setReadsCodes(Collection<String> parties, boolean reads) {

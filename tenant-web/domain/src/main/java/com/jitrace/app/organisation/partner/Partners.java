@@ -45,7 +45,8 @@ public class Partners {
     private final PartnerRepository repository;
 
     @Inject
-    Partners(Databases databases, Organisations organisations, Partnerships partnerships, PartnerRepository repository) {
+    Partners(
+            Databases databases, Organisations organisations, Partnerships partnerships, PartnerRepository repository) {
         this.repository = repository;
         this.partnerships = partnerships;
         this.databases = databases;
@@ -119,8 +120,11 @@ public class Partners {
             while (candidates.hasNext() && some.size() < Math.min(STATES_PER_QUERY_MAX, countMax - found.size())) {
                 some.add(candidates.next().asAddressee());
             }
-            Function<String, PartnershipState> states = partnerships.states(some.stream().map(Addressee::party).toList());
-            some.stream().filter(one -> states.apply(one.party()) != PartnershipState.ENDED).forEach(found::add);
+            Function<String, PartnershipState> states =
+                    partnerships.states(some.stream().map(Addressee::party).toList());
+            some.stream()
+                    .filter(one -> states.apply(one.party()) != PartnershipState.ENDED)
+                    .forEach(found::add);
         }
         return found;
     }
@@ -136,7 +140,8 @@ public class Partners {
                                     .map(Party::tenant)
                                     .filter(other -> !other.equals(self))
                                     .flatMap(this::asAddressee)
-                                    .filter(customer -> own.named(customer.name()).isEmpty()))
+                                    .filter(customer ->
+                                            own.named(customer.name()).isEmpty()))
                     .toList();
         }
         return Stream.concat(addressees(self, brand).stream(), asAddressee(brand))
@@ -159,7 +164,8 @@ public class Partners {
                 .orElseGet(() -> isPartner(brand, toParty));
         return ofBrand
                 && (from.organisation().equals(brand)
-                        || to.filter(found -> found.organisation().equals(brand)).isPresent()
+                        || to.filter(found -> found.organisation().equals(brand))
+                                .isPresent()
                         || toParty.equals(from.id())
                         || databases.of(
                                 brand,
@@ -174,7 +180,9 @@ public class Partners {
     /** Whether neither's partnership has ended. */
     public boolean bothLast(Party from, String toParty) {
         return partnerships.lasts(from)
-                && organisations.partyById(toParty).map(partnerships::lasts)
+                && organisations
+                        .partyById(toParty)
+                        .map(partnerships::lasts)
                         .orElseGet(() -> isPartner(from.tenant(), toParty) && !partnerships.hasEnded(toParty));
     }
 

@@ -156,7 +156,8 @@ public class Partnerships implements PartyFilter {
     /** Makes a new offer, if this is a party of the brand whose partnership has ended. */
     public void offerAgain(OrganisationId brand, String party) {
         Optional<Party> found = organisations.partyById(Sql.ascii(party));
-        found.filter(one -> one.tenant().equals(brand) && !lasts(one)).ifPresent(ended -> change(ended, afterOffer(ended), false));
+        found.filter(one -> one.tenant().equals(brand) && !lasts(one))
+                .ifPresent(ended -> change(ended, afterOffer(ended), false));
         if (found.isEmpty() && isInDirectory(brand, party) && hasEnded(party)) {
             databases.control(session -> store(session, party, PartnershipState.ACTIVE));
             publish(brand, party, PartnershipState.ACTIVE, false);
@@ -164,7 +165,8 @@ public class Partnerships implements PartyFilter {
     }
 
     private boolean isInDirectory(OrganisationId brand, String party) {
-        return databases.read(brand, session -> new PartnerRows(session).name(party).isPresent());
+        return databases.read(
+                brand, session -> new PartnerRows(session).name(party).isPresent());
     }
 
     /** A partner without accounts has no data, and nobody who could accept. */
@@ -194,7 +196,7 @@ public class Partnerships implements PartyFilter {
                             .texts(session);
                     return !locked.contains(PartnershipState.ENDED.name())
                             && store(session, party.id(), PartnershipState.ACTIVE);
- });
+                });
         if (accepted) {
             publish(party.tenant(), party.id(), PartnershipState.ACTIVE, true);
         }
@@ -210,7 +212,8 @@ public class Partnerships implements PartyFilter {
     /** The same for a listed partner of this brand. It has had no offer to accept, so its history counts if it signs in later. */
     public void endListed(OrganisationId brand, String party) {
         if (!hasEnded(party)) {
-            databases.control(session -> store(session, party, PartnershipState.ACTIVE) && store(session, party, PartnershipState.ENDED));
+            databases.control(session ->
+                    store(session, party, PartnershipState.ACTIVE) && store(session, party, PartnershipState.ENDED));
             publish(brand, party, PartnershipState.ENDED, false);
         }
     }
@@ -232,7 +235,7 @@ public class Partnerships implements PartyFilter {
     }
 
     private void publish(OrganisationId brand, String party, PartnershipState state, boolean byPartner) {
- databases.of(brand, session -> {
+        databases.of(brand, session -> {
             if (state != PartnershipState.ACTIVE) {
                 new PartnerRows(session).setReadsCodes(List.of(party), false);
             }

@@ -6,4 +6,3 @@
 package com.jitrace.app.organisation.partner;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -28,7 +28,7 @@ final class SiteChanges {
     private static final int FAULTS_WITH_CHOICES_MAX = 100;
 
     private final Supplier<String> newId;
-    
+
     private final Map<String, Set<String>> idsByKey = new HashMap<>();
     private final Map<String, Site> byGln = new HashMap<>();
     private final Map<String, Site> byId = new HashMap<>();
@@ -141,12 +141,15 @@ final class SiteChanges {
         Optional<Place> place = places.computeIfAbsent(
                 form.place(), typed -> typed.certain().map(region -> new Place(region, typed.recordedCity())));
         List<PartnerEntry> meant = partners.called(form.partner());
-        String party = form.partner().isEmpty() ? "" : meant.size() == 1 ? meant.getFirst().party() : null;
+        String party = form.partner().isEmpty()
+                ? ""
+                : meant.size() == 1 ? meant.getFirst().party() : null;
         if (place.isEmpty()) {
             found.add(placeFault(form));
         }
         if (party == null) {
-            found.add(FieldFault.of("partner", meant.isEmpty() ? "sites.partner-bad" : "tiers.file-unclear", form.partner()));
+            found.add(FieldFault.of(
+                    "partner", meant.isEmpty() ? "sites.partner-bad" : "tiers.file-unclear", form.partner()));
         }
         found.forEach(fault -> faults.add(fault.inLine(line)));
         return party == null || !found.isEmpty()

@@ -24,7 +24,7 @@ public record SiteRows(Session session) {
 
     /** The number of open sites of each partner. */
     public Map<String, Long> countsByPartner(Sql condition) {
- return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
+        return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
                 .sums(session);
     }
 

@@ -95,7 +95,8 @@ public class Organisations {
     public Organisation admitPartner(OrganisationId id, String name) {
         return databases.control(session -> Optional.ofNullable(session.find(Organisation.class, id.value()))
                 .orElseGet(() -> {
-                    Organisation partner = new Organisation(id, Organisation.Kind.PARTNER, name, null, "", clock.millis());
+                    Organisation partner =
+                            new Organisation(id, Organisation.Kind.PARTNER, name, null, "", clock.millis());
                     partner.freeName();
                     session.persist(partner);
                     return partner;

@@ -109,7 +109,10 @@ public class Outbox {
 
     /** The same for several of one type. */
     public long addAgain(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
-        return store(session, organisation, new OutboxRow(partyId, statements.getFirst().type(), statements, "", clock.millis()),
+        return store(
+                session,
+                organisation,
+                new OutboxRow(partyId, statements.getFirst().type(), statements, "", clock.millis()),
                 WaitLimits.USUAL);
     }
 

@@ -98,7 +98,11 @@ final class BlockWriter {
     /** Writes one entry, or consecutive ones that fill cases, of which a packing line sends thousands. Returns their number. */
     private int writeFrom(int first, List<EntryCertified> events) {
         EntryPosition line = block.entries().get(first);
-        boolean queries = line.looseItems().isEmpty() || line.statement() instanceof Correct;
+        // a list of dealers has thousands of these, and they only add a row
+        boolean adds = line.statement() instanceof Admit
+                || line.statement() instanceof Authorise
+                || line.statement() instanceof Note;
+        boolean queries = !adds && (line.looseItems().isEmpty() || line.statement() instanceof Correct);
         List<String> cases = block.entries().subList(first, block.entries().size()).stream()
                 .limit(CASES_TOGETHER_MAX)
                 .map(EntryPosition::statement)
@@ -148,7 +152,9 @@ final class BlockWriter {
         switch (governed) {
             case Party party -> {
                 journal.seen().about(party.party());
-                writeParty(party.party(), party.kind(), party.name(), author);
+                if (model.party(session, party.party()).isEmpty()) {
+                    writeParty(party.party(), party.kind(), party.name(), author);
+                }
             }
             case Licence licence -> {
                 journal.seen().about(licence.licence());
@@ -251,8 +257,7 @@ final class BlockWriter {
 
     private void writeParty(String party, String kind, Optional<String> name, String author) {
         boolean mine = slice.own().contains(party) || slice.partners().contains(party);
-        if ((mine || slice.own().contains(author))
-                && model.party(session, party).isEmpty()) {
+        if (mine || slice.own().contains(author)) {
             session.persist(new CertifiedParty(party, kind, name.orElse(null), block.height()));
         }
     }

@@ -90,7 +90,8 @@ public class ReadModel {
 
     /** Those that some parties were given. */
     public List<CertifiedAuthorisation> authorisationsOfAny(Session session, List<String> parties) {
-        return session.createQuery("from CertifiedAuthorisation a where a.toParty in (:parties)", CertifiedAuthorisation.class)
+        return session.createQuery(
+                        "from CertifiedAuthorisation a where a.toParty in (:parties)", CertifiedAuthorisation.class)
                 .setParameterList("parties", parties)
                 .list();
     }

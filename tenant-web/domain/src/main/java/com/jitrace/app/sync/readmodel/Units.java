@@ -44,7 +44,8 @@ public record Units(Session session) {
 
     /** The units that are on their way to a party. */
     public List<PackedUnit> onTheWayTo(String party) {
-        return findAll(Sql.of("SELECT id FROM rm_unit WHERE addressee = ?", party).texts(session));
+        return findAll(
+                Sql.of("SELECT id FROM rm_unit WHERE addressee = ?", party).texts(session));
     }
 
     /** Unknown ones are left out. */

@@ -49,6 +49,9 @@ public final class BlockRouter {
 
     /** Returns the parties that entries of other authors concern. */
     public Set<String> route() {
+        subjects.preloadBrands(block.entries().stream()
+                .flatMap(line -> line.statement() instanceof Admit admit ? Stream.of(admit.party()) : Stream.empty())
+                .toList());
         Set<String> receivers = new HashSet<>();
         Map<BlockAudience.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {

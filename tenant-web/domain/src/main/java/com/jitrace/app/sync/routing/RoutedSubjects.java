@@ -14,6 +14,7 @@ import org.hibernate.Session;
 final class RoutedSubjects {
     private final Session control;
     private final Map<String, Set<String>> known = new HashMap<>();
+    private final Map<String, List<String>> brands = new HashMap<>();
     private final List<List<String>> added = new ArrayList<>();
 
     RoutedSubjects(Session control) {
@@ -60,9 +61,21 @@ final class RoutedSubjects {
 
     /** The party of the brand for which a party of this platform acts; none for other parties. */
     List<String> brandOf(String party) {
-        return Sql.of(
-                        "SELECT b.id FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id = ?",
-                        party)
-                .texts(control);
+        preloadBrands(List.of(party));
+        return Objects.requireNonNull(brands.get(party));
+    }
+
+    /** Reads the brands of many parties by one query. */
+    void preloadBrands(List<String> parties) {
+        List<String> unknown =
+                parties.stream().filter(party -> !brands.containsKey(party)).toList();
+        if (!unknown.isEmpty()) {
+            unknown.forEach(party -> brands.put(party, List.of()));
+            Sql.of(
+                            "SELECT p.id, b.id FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id IN (?)",
+                            unknown)
+                    .list(control, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .forEach(row -> brands.put(row.getKey(), List.of(row.getValue())));
+        }
     }
 }

@@ -2,11 +2,11 @@ package com.jitrace.app.goods.fileimport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.custody.KnownItems;
-import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;

@@ -61,7 +61,9 @@ public class GoodsChoices {
     /** The addressees to which this organisation can ship, found by name or number. */
     public ChoiceSource addressees() {
         return (typed, countMax) -> ChoiceSource.labels(
-                partners.search(user.required().organisation(), typed, countMax).stream(), Partners.Addressee::party, Partners.Addressee::label);
+                partners.search(user.required().organisation(), typed, countMax).stream(),
+                Partners.Addressee::party,
+                Partners.Addressee::label);
     }
 
     /** Whether the brand can create an SSCC for a new unit. */

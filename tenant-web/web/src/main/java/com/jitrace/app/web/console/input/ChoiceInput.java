@@ -23,7 +23,7 @@ public class ChoiceInput extends SuggestingInput {
     private static final int SUGGESTIONS_MAX = 30;
 
     private final Map<String, String> shown = new HashMap<>();
- private @Nullable Map<String, String> labels;
+    private @Nullable Map<String, String> labels;
 
     public ChoiceInput() {
         setVar(CHOICE);

@@ -107,7 +107,7 @@ public class GoodsList {
 
     public List<FilterOption> holders() {
         if (holders == null) {
- List<String> own = names.ownParties();
+            List<String> own = names.ownParties();
             holders = Stream.concat(
                             Stream.of(new FilterOption(GoodsFilter.SELF, shell.say("insight.you"))),
                             names.parties().entrySet().stream()

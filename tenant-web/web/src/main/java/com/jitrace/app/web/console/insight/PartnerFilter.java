@@ -34,8 +34,12 @@ public class PartnerFilter {
     /** The chosen one, and the first that the parameter {@code who} finds. Partners get their numbers. */
     public List<FilterOption> shown(String parameter, List<FilterOption> options) {
         String chosen = here.text(parameter);
-        Stream<FilterOption> first = Stream.concat(options.stream().filter(one -> one.value().equals(chosen)), found(options).limit(OPTIONS_MAX));
-        return (needsSearch(options) ? first.distinct() : options.stream()).map(this::numbered).toList();
+        Stream<FilterOption> first = Stream.concat(
+                options.stream().filter(one -> one.value().equals(chosen)),
+                found(options).limit(OPTIONS_MAX));
+        return (needsSearch(options) ? first.distinct() : options.stream())
+                .map(this::numbered)
+                .toList();
     }
 
     private Stream<FilterOption> found(List<FilterOption> options) {
@@ -44,7 +48,8 @@ public class PartnerFilter {
             return options.stream();
         }
         PartnerDirectory directory = names.directory();
-        Map<String, FilterOption> byParty = options.stream().collect(Collectors.toMap(FilterOption::value, one -> one, (first, again) -> first));
+        Map<String, FilterOption> byParty =
+                options.stream().collect(Collectors.toMap(FilterOption::value, one -> one, (first, again) -> first));
         SearchWords words = SearchWords.of(text);
         return Stream.concat(
                 directory.search(text).flatMap(entry -> Stream.ofNullable(byParty.get(entry.party()))),
@@ -52,6 +57,10 @@ public class PartnerFilter {
     }
 
     private FilterOption numbered(FilterOption option) {
-        return names.directory().find(option.value()).map(entry -> new FilterOption(entry.party(), entry.asAddressee().label())).orElse(option);
+        return names.directory()
+                .find(option.value())
+                .map(entry ->
+                        new FilterOption(entry.party(), entry.asAddressee().label()))
+                .orElse(option);
     }
 }

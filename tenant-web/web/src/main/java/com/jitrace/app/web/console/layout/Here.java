@@ -40,10 +40,13 @@ public class Here {
             "page",
             "columns",
             "kind",
-            "partner", "who", "step",
+            "partner",
+            "who",
+            "step",
             "transport");
 
-    private static final List<String> FILTERS = List.of("q", "product", "with", "place", "state", "kind", "partner", "who");
+    private static final List<String> FILTERS =
+            List.of("q", "product", "with", "place", "state", "kind", "partner", "who");
     /** The state of a page's further lists. */
     private static final Pattern OF_LIST = Pattern.compile("[a-z]{1,20}\\.(q|sort|page|columns)");
 

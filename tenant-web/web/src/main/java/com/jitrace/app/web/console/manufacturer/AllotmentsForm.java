@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class AllotmentsForm {
     private final Allotting allotting;
-    
+
     private final CurrentUser user;
     private final Shell shell;
     private String party = "";
@@ -27,9 +27,9 @@ public class AllotmentsForm {
     private String sources = "";
 
     @Inject
-    AllotmentsForm(Allotting allotting,  CurrentUser user, Shell shell) {
+    AllotmentsForm(Allotting allotting, CurrentUser user, Shell shell) {
         this.allotting = allotting;
-        
+
         this.user = user;
         this.shell = shell;
     }

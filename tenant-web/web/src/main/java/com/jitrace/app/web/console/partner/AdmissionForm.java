@@ -28,7 +28,7 @@ public class AdmissionForm {
     private final ListMessages messages;
     private final Shell shell;
     private final PartnerDetailsFields details = new PartnerDetailsFields();
- private String under = "";
+    private String under = "";
     private String name = "";
     private String login = "";
     private String reference = "";
@@ -80,7 +80,8 @@ public class AdmissionForm {
         if (patrons().isEmpty()) {
             return askOperators();
         }
-        return switch (admitting.admit(under, new PartnerForm(name, login, reference, kind, places, days, admits, details.details()))) {
+        return switch (admitting.admit(
+                under, new PartnerForm(name, login, reference, kind, places, days, admits, details.details()))) {
             case AdmittingPartners.NotAdmitted not -> messages.refuse(not.faults());
             case AdmittingPartners.Admitted admitted ->
                 admitted.token().isPresent()
@@ -111,7 +112,7 @@ public class AdmissionForm {
 
     private @Nullable String show(String token) {
         link = shell.site() + "/console/join.xhtml?token=" + token;
- details.show(PartnerDetails.NONE);
+        details.show(PartnerDetails.NONE);
         name = "";
         login = "";
         places = "";

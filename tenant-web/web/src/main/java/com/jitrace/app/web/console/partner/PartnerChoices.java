@@ -71,13 +71,17 @@ public class PartnerChoices {
     }
 
     public List<Choice> all() {
-        return directory().all().stream().map(entry -> new Choice(entry.party(), entry.asAddressee().label())).toList();
+        return directory().all().stream()
+                .map(entry -> new Choice(entry.party(), entry.asAddressee().label()))
+                .toList();
     }
 
     /** The brand's partners, found by name or number. */
     public ChoiceSource source() {
         return (typed, countMax) -> ChoiceSource.labels(
-                directory().search(typed).limit(countMax), PartnerEntry::party, entry -> entry.asAddressee().label());
+                directory().search(typed).limit(countMax),
+                PartnerEntry::party,
+                entry -> entry.asAddressee().label());
     }
 
     /** A partner's name, with its number; "" for others. */

@@ -42,7 +42,9 @@ public class PartnerDetailsForm {
 
     public @Nullable String save() {
         Optional<List<FieldFault>> faults = service.change(here.text("partner"), name, details.details());
-        return faults.isPresent() ? messages.tell(here.again(), "partners.details-saved", faults.get()) : shell.refuse(shell.say("tiers.unknown"));
+        return faults.isPresent()
+                ? messages.tell(here.again(), "partners.details-saved", faults.get())
+                : shell.refuse(shell.say("tiers.unknown"));
     }
 
     public PartnerDetailsFields getDetails() {

@@ -36,13 +36,18 @@ public class PartnerList {
     public record Row(String id, String party, String to, String sentence, String state) {}
 
     public List<Row> of(String party) {
-        return byParty.computeIfAbsent(party, first -> rows(party.isEmpty() ? authorising.all() : authorising.of(party)));
+        return byParty.computeIfAbsent(
+                party, first -> rows(party.isEmpty() ? authorising.all() : authorising.of(party)));
     }
 
     private List<Row> rows(List<CertifiedAuthorisation> given) {
-        Map<String, String> goods = listing.names(given.stream().flatMap(auth -> auth.products().stream()).distinct().toList());
+        Map<String, String> goods = listing.names(given.stream()
+                .flatMap(auth -> auth.products().stream())
+                .distinct()
+                .toList());
         return given.stream()
-                .sorted(Comparator.comparingLong(CertifiedAuthorisation::from).thenComparing(CertifiedAuthorisation::id))
+                .sorted(Comparator.comparingLong(CertifiedAuthorisation::from)
+                        .thenComparing(CertifiedAuthorisation::id))
                 .map(auth -> row(auth, goods))
                 .sorted(Comparator.comparing(Row::to))
                 .toList();
@@ -50,7 +55,9 @@ public class PartnerList {
 
     /** The authorisations of a partner that can be revoked; those of all for "". */
     public List<Row> revocable(String party) {
-        return of(party).stream().filter(row -> row.state().equals("in-force") || row.state().equals("later")).toList();
+        return of(party).stream()
+                .filter(row -> row.state().equals("in-force") || row.state().equals("later"))
+                .toList();
     }
 
     private Row row(CertifiedAuthorisation auth, Map<String, String> goods) {

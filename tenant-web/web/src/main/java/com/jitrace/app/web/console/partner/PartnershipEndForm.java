@@ -69,7 +69,9 @@ public class PartnershipEndForm {
     public ChoiceSource receivers() {
         return (typed, countMax) -> {
             Map<String, String> found = new LinkedHashMap<>();
-            if (typed.isEmpty() || typed.equals(ownParty()) || SearchWords.of(typed).areIn(shell.say("tiers.to-us"))) {
+            if (typed.isEmpty()
+                    || typed.equals(ownParty())
+                    || SearchWords.of(typed).areIn(shell.say("tiers.to-us"))) {
                 found.put(ownParty(), shell.say("tiers.to-us"));
             }
             ending.receivers(here.text("partner"), typed, countMax)

@@ -36,8 +36,9 @@ public class RevocationForm {
 
     /** Revokes the chosen authorisation after the partner's name was typed as a confirmation. */
     public @Nullable String revoke() {
-        Optional<PartnerList.Row> row =
-                list.revocable(here.text("partner")).stream().filter(one -> one.id().equals(chosen)).findFirst();
+        Optional<PartnerList.Row> row = list.revocable(here.text("partner")).stream()
+                .filter(one -> one.id().equals(chosen))
+                .findFirst();
         if (row.isEmpty() || !row.get().to().equalsIgnoreCase(typed.trim())) {
             return shell.refuseAt("typed", shell.say("partners.not-confirmed"));
         }

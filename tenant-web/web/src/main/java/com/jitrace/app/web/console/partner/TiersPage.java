@@ -55,7 +55,7 @@ public class TiersPage {
     public String position(ListingTiers.TierRow row) {
         return Stream.of(
                         row.brand().equals(shell.organisation()) ? "" : shell.say("tiers.for", row.brand()),
-row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
+                        row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
                         row.receipts() == ListingTiers.Receipts.RECORDED
                                 ? ""
                                 : shell.say("tiers.receipts." + row.receipts()),
@@ -67,7 +67,11 @@ row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
     /** What the brand has noted about it, in one line. */
     public String details(ListingTiers.TierRow row) {
         PartnerDetails noted = row.details();
-        return Stream.of(noted.number(), noted.contact(), noted.phone(), noted.address(),
+        return Stream.of(
+                        noted.number(),
+                        noted.contact(),
+                        noted.phone(),
+                        noted.address(),
                         noted.salesperson().isEmpty() ? "" : shell.say("partners.salesperson-is", noted.salesperson()))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
@@ -91,7 +95,10 @@ row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
     /** The partner in the address, if it is one of the brand's own. */
     public List<ListingTiers.TierRow> opened() {
         if (opened == null) {
-            opened = tiers.branch(here.text("partner")).stream().limit(1).filter(ListingTiers.TierRow::ofOwnBrand).toList();
+            opened = tiers.branch(here.text("partner")).stream()
+                    .limit(1)
+                    .filter(ListingTiers.TierRow::ofOwnBrand)
+                    .toList();
         }
         return opened;
     }

@@ -42,9 +42,16 @@ public class WorkResource {
 
             @Schema(description = "Present if the caller may record shop visits")
             Optional<Boolean> visits,
-            @Schema(description = "Changes with the receivers") Optional<String> receiversVersion) {}
 
-    public record Receiver(String party, String name, @Schema(description = "The brand's own number for it") Optional<String> number) {}
+            @Schema(description = "Changes with the receivers")
+            Optional<String> receiversVersion) {}
+
+    public record Receiver(
+            String party,
+            String name,
+
+            @Schema(description = "The brand's own number for it")
+            Optional<String> number) {}
 
     @Inject
     private CurrentUser user;
@@ -57,19 +64,26 @@ public class WorkResource {
 
     @GET
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
-    public Workplace read(@BeanParam AnswerLanguage language,
-            @Parameter(description = "The receiversVersion that the caller has; while it holds, receivers is empty") @QueryParam("known") @DefaultValue("") String known) {
+    public Workplace read(
+            @BeanParam AnswerLanguage language,
+            @Parameter(description = "The receiversVersion that the caller has; while it holds, receivers is empty")
+                    @QueryParam("known")
+                    @DefaultValue("")
+                    String known) {
         SignedIn who = user.required();
         List<Receiver> receivers = partners.addressees(who.organisation()).stream()
-                .map(one -> new Receiver(one.party(), one.name(), Optional.of(one.number()).filter(number -> !number.isEmpty())))
+                .map(one -> new Receiver(
+                        one.party(), one.name(), Optional.of(one.number()).filter(number -> !number.isEmpty())))
                 .toList();
-        String version = Hash.over(receivers.toString().getBytes(StandardCharsets.UTF_8)).hex();
+        String version =
+                Hash.over(receivers.toString().getBytes(StandardCharsets.UTF_8)).hex();
         return new Workplace(
                 who.accountId(),
                 who.displayName(),
                 who.organisationName(),
                 version.equals(known) ? List.of() : receivers,
                 Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())),
-                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)), Optional.of(version));
+                Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)),
+                Optional.of(version));
     }
 }

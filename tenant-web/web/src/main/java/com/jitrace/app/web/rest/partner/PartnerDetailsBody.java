@@ -7,7 +7,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** What a brand notes about a partner, in requests and answers. */
 @Schema(description = "What the brand notes about a partner; no partner sees it")
 public record PartnerDetailsBody(
-        @Schema(description = "The brand's own; no two partners have the same") Optional<String> number,
+        @Schema(description = "The brand's own; no two partners have the same")
+        Optional<String> number,
+
         Optional<String> contact,
         Optional<String> phone,
         Optional<String> address,
@@ -16,7 +18,11 @@ public record PartnerDetailsBody(
     /** Empty if nothing is noted. */
     static Optional<PartnerDetailsBody> of(PartnerDetails details) {
         return Optional.of(new PartnerDetailsBody(
-                        given(details.number()), given(details.contact()), given(details.phone()), given(details.address()), given(details.salesperson())))
+                        given(details.number()),
+                        given(details.contact()),
+                        given(details.phone()),
+                        given(details.address()),
+                        given(details.salesperson())))
                 .filter(any -> !details.equals(PartnerDetails.NONE));
     }
 
@@ -25,6 +31,7 @@ public record PartnerDetailsBody(
     }
 
     PartnerDetails details() {
-        return PartnerDetails.typed(number.orElse(""), contact.orElse(""), phone.orElse(""), address.orElse(""), salesperson.orElse(""));
+        return PartnerDetails.typed(
+                number.orElse(""), contact.orElse(""), phone.orElse(""), address.orElse(""), salesperson.orElse(""));
     }
 }

@@ -30,7 +30,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 public class PartnerEntriesResource {
 
     public record PartnerEntryRequest(
-            String name, @Schema(description = "Those that are left out are erased") PartnerDetailsBody details) {}
+            String name,
+
+            @Schema(description = "Those that are left out are erased")
+            PartnerDetailsBody details) {}
 
     @Inject
     private PartnerDetailsService service;
@@ -41,7 +44,11 @@ public class PartnerEntriesResource {
     @Operation(operationId = "changePartnerDetails", summary = "Change a partner's name and details")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response change(@PathParam("party") String party, PartnerEntryRequest request) {
-        List<FieldFault> faults = service.change(party, request.name(), request.details().details()).orElseThrow(Requests::notFound);
-        return faults.isEmpty() ? ListAnswer.of(new ListOutcome.Stored(List.of(party), 0, 1, List.of())) : ListAnswer.refused(faults);
+        List<FieldFault> faults = service.change(
+                        party, request.name(), request.details().details())
+                .orElseThrow(Requests::notFound);
+        return faults.isEmpty()
+                ? ListAnswer.of(new ListOutcome.Stored(List.of(party), 0, 1, List.of()))
+                : ListAnswer.refused(faults);
     }
 }

@@ -27,19 +27,24 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
 public class PartnerLinksResource {
 
-    public record PartnerLink(@Schema(description = "Opens its first account; earlier links end") SecretText token) {}
+    public record PartnerLink(
+            @Schema(description = "Opens its first account; earlier links end")
+            SecretText token) {}
 
     @Inject
     private PartnerLinkService links;
 
     @POST
     @NeedsScope(Scope.PARTNERS)
-    @Operation(operationId = "renewPartnerLink", summary = "Make a new link for a partner's first account",
+    @Operation(
+            operationId = "renewPartnerLink",
+            summary = "Make a new link for a partner's first account",
             description = "A listed partner gets its organisation with the first one.")
     @APIResponseSchema(value = PartnerLink.class, responseCode = "200")
     public Response link(@PathParam("party") String party) {
         return switch (links.renew(party)) {
-            case PartnerLinkService.Linked linked -> Response.ok(new PartnerLink(new SecretText(linked.token()))).build();
+            case PartnerLinkService.Linked linked ->
+                Response.ok(new PartnerLink(new SecretText(linked.token()))).build();
             case PartnerLinkService.NotLinked not -> ListAnswer.refused(List.of(not.fault()));
             case PartnerLinkService.NoLink none -> throw Requests.notFound();
         };

@@ -45,8 +45,11 @@ public class PartnersResource {
     public record PartnerAnswer(
             @Schema(description = "Its id on the chain, for this brand")
             String party,
- String name,
- @Schema(description = "The brand's own number for it") Optional<String> number) {}
+
+            String name,
+
+            @Schema(description = "The brand's own number for it")
+            Optional<String> number) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record PartnerInvitation(
@@ -110,7 +113,10 @@ public class PartnersResource {
     @Operation(operationId = "listPartners", summary = "List the brand's partners")
     public List<PartnerAnswer> all() {
         return partners.all(user.required().organisation()).stream()
-                .map(partner -> new PartnerAnswer(partner.party(), partner.name(), Optional.of(partner.details().number()).filter(number -> !number.isEmpty())))
+                .map(partner -> new PartnerAnswer(
+                        partner.party(),
+                        partner.name(),
+                        Optional.of(partner.details().number()).filter(number -> !number.isEmpty())))
                 .toList();
     }
 

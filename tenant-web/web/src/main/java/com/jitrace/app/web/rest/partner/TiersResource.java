@@ -78,7 +78,9 @@ public class TiersResource {
             PartnershipState state,
 
             @Schema(description = "Whether its EPCIS events have the codes of its goods")
-            boolean readsCodes, Optional<PartnerDetailsBody> details) {}
+            boolean readsCodes,
+
+            Optional<PartnerDetailsBody> details) {}
 
     @Schema(description = "name and login for a new organisation, or organisation for one that is here")
     public record AdmissionRequest(
@@ -105,7 +107,8 @@ public class TiersResource {
             @Schema(description = "Whether it may admit partners of its own")
             Optional<Boolean> admits,
 
-            @Schema(description = UNDER) Optional<String> under, Optional<PartnerDetailsBody> details) {}
+            @Schema(description = UNDER) Optional<String> under,
+            Optional<PartnerDetailsBody> details) {}
 
     public record AdmissionAnswer(
             List<Long> submissions,
@@ -139,13 +142,22 @@ public class TiersResource {
     @Operation(
             operationId = "listTiers",
             summary = "List partners as a tree",
-            description = "Each partner is followed by those below it. With q or offset, the answer has up to 50 partners, by name.")
+            description =
+                    "Each partner is followed by those below it. With q or offset, the answer has up to 50 partners, by name.")
     public List<TierAnswer> all(
-            @Parameter(description = "Words of a partner's name or details") @QueryParam("q") @DefaultValue("") String text,
+            @Parameter(description = "Words of a partner's name or details") @QueryParam("q") @DefaultValue("")
+                    String text,
             @Parameter(description = "How many partners to skip") @QueryParam("offset") @Nullable String offset) {
         List<ListingTiers.TierRow> rows = text.isEmpty() && offset == null
                 ? tiers.all()
-                : tiers.page(new ListQuery(text.strip(), "", false, 1, ListQuery.PAGE_ROWS_MAX, offset == null ? 0 : Slice.number("offset", offset, 0))).rows();
+                : tiers.page(new ListQuery(
+                                text.strip(),
+                                "",
+                                false,
+                                1,
+                                ListQuery.PAGE_ROWS_MAX,
+                                offset == null ? 0 : Slice.number("offset", offset, 0)))
+                        .rows();
         return rows.stream()
                 .map(row -> new TierAnswer(
                         row.party(),
@@ -158,7 +170,8 @@ public class TiersResource {
                         row.items(),
                         row.joined(),
                         row.state(),
-                        row.readsCodes(), PartnerDetailsBody.of(row.details())))
+                        row.readsCodes(),
+                        PartnerDetailsBody.of(row.details())))
                 .toList();
     }
 
@@ -175,7 +188,8 @@ public class TiersResource {
                 request.preset(),
                 String.join(";", request.places().orElse(List.of())),
                 request.days().orElse(PartnerForm.USUAL_DAYS),
-                request.admits().orElse(false), request.details().map(PartnerDetailsBody::details).orElse(PartnerDetails.NONE));
+                request.admits().orElse(false),
+                request.details().map(PartnerDetailsBody::details).orElse(PartnerDetails.NONE));
         return switch (admitting.admit(request.under().orElse(""), form)) {
             case AdmittingPartners.Admitted admitted ->
                 Answers.accepted(

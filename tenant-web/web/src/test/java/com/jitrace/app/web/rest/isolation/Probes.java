@@ -282,7 +282,7 @@ final class Probes {
                     Kind.PARTY),
             post("/api/v1/partners/{party}/addressees", "{\"parties\":[]}", Kind.PARTY),
             post("/api/v1/partners/{party}/details", "{\"name\":\"Renamed\",\"details\":{}}", Kind.PARTY),
- get("/api/v1/partners/{party}/territories", Kind.PARTY),
+            get("/api/v1/partners/{party}/territories", Kind.PARTY),
             post("/api/v1/partners/{party}/territories", "{\"places\":[\"*\"]}", Kind.PARTY),
             get("/api/v1/reports/{id}", Kind.REPORT),
             post("/api/v1/reports/{id}/erasures", "{}", Kind.REPORT),

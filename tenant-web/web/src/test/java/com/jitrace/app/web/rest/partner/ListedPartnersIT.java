@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
@@ -31,13 +32,15 @@ class ListedPartnersIT {
     @Test
     void aDealerListMakesNoOrganisationAndASecondUploadUpdatesByNumber() {
         long organisations = APPLICATION.the(Organisations.class).count();
-        String[] first = {HEADER, "1,A-1,诚信烟酒（个体工商户）,联系人甲,0754-0000001,示例路1号,业务一部,广东省汕头市", "2,A-2,诚信烟酒（个体工商户）,,,,,河南省郑州市"};
+        String[] first = {
+            HEADER, "1,A-1,诚信烟酒（个体工商户）,联系人甲,0754-0000001,示例路1号,业务一部,广东省汕头市", "2,A-2,诚信烟酒（个体工商户）,,,,,河南省郑州市"
+        };
         assertThat(upload(first).getInt("added")).isEqualTo(2);
         assertThat(APPLICATION.the(Organisations.class).count()).isEqualTo(organisations);
         assertThat(only("A-1").getString("state")).isEqualTo("ACTIVE");
         assertThat(only("A-1").getJsonArray("territory")).hasToString("[\"CN-4405\"]");
         JsonObject again = upload(first);
- assertThat(List.of(again.getInt("added"), again.getInt("changed"))).containsExactly(0, 0);
+        assertThat(List.of(again.getInt("added"), again.getInt("changed"))).containsExactly(0, 0);
 
         String party = only("A-1").getString("party");
         JsonObject second = upload(HEADER, "1,a-1,潮汕诚信酒业,,0754-0000002,,,福建省厦门市", "2,A-3,新开商行,,,,,湖南省");
@@ -52,10 +55,21 @@ class ListedPartnersIT {
     @Test
     void aFileWithAFaultChangesNothing() {
         upload(HEADER, "1,B-1,原名商行,,,,,广东省", "2,B-7,同名商行,,,,,广东省", "3,B-8,同名商行,,,,,广东省");
-        assertThat(ADMIN.csv("tiers/imports", HEADER, "1,B-1,改名商行,,,,,", "2,B-2,无误商行,,,,,广东省", "3,b-2,重号商行,,,,,广东省",
-                        "4,B-4,电话商行,,1.38E+10,,,广东省", "5,B-5,区域商行,,,,,朝阳区", "6,,同名商行,,,,,")
+        assertThat(ADMIN.csv(
+                                "tiers/imports",
+                                HEADER,
+                                "1,B-1,改名商行,,,,,",
+                                "2,B-2,无误商行,,,,,广东省",
+                                "3,b-2,重号商行,,,,,广东省",
+                                "4,B-4,电话商行,,1.38E+10,,,广东省",
+                                "5,B-5,区域商行,,,,,朝阳区",
+                                "6,,同名商行,,,,,")
                         .faultsWithSubjects())
-                .containsExactly("row 4, partner-number list.twice", "row 5, phone partners.rounded", "row 6, places tiers.place-bad", "row 7, name tiers.file-unclear");
+                .containsExactly(
+                        "row 4, partner-number list.twice",
+                        "row 5, phone partners.rounded",
+                        "row 6, places tiers.place-bad",
+                        "row 7, name tiers.file-unclear");
         APPLICATION.settle();
         assertThat(only("B-1").getString("name")).isEqualTo("原名商行");
         assertThat(ADMIN.list("tiers?q=B-2")).isEmpty();
@@ -76,7 +90,8 @@ class ListedPartnersIT {
         assertThat(only("C-1").getJsonArray("territory")).hasToString("[\"CN-4405\"]");
         assertThat(daysLeft(ended)).isEmpty();
         assertThat(only("C-2").getString("state")).isEqualTo("ENDED");
-        assertThat(ADMIN.post("shipments", bottles.all().and("to", ended)).faults()).containsExactly("partners.may-not-receive");
+        assertThat(ADMIN.post("shipments", bottles.all().and("to", ended)).faults())
+                .containsExactly("partners.may-not-receive");
         assertThat(ADMIN.get("work").text()).contains(soon).doesNotContain(ended);
 
         ADMIN.record("partners/" + ended + "/authorisations", TestPartner.scope("receive"));
@@ -85,11 +100,19 @@ class ListedPartnersIT {
 
     @Test
     void detailsAreChangedAndErasedAndNoNumberOrNameIsGivenTwice() {
-        String party = ADMIN.record("tiers", dealer("资料商行").and("details", Body.of("number", "D-1").and("phone", "123"))).getString("party");
+        String party = ADMIN.record(
+                        "tiers",
+                        dealer("资料商行").and("details", Body.of("number", "D-1").and("phone", "123")))
+                .getString("party");
         String other = ADMIN.record("tiers", dealer("邻家商行")).getString("party");
         assertThat(ADMIN.post("tiers", dealer("邻家 商行")).faults()).containsExactly("apply.name-taken");
-        assertThat(ADMIN.post("partners/" + other + "/details", entry("邻家商行", "d-1")).faults()).containsExactly("partners.number-taken");
-        TestBrand.shared().admin.post("partners/" + party + "/details", entry("别家", "X")).expect(404);
+        assertThat(ADMIN.post("partners/" + other + "/details", entry("邻家商行", "d-1"))
+                        .faults())
+                .containsExactly("partners.number-taken");
+        TestBrand.shared()
+                .admin
+                .post("partners/" + party + "/details", entry("别家", "X"))
+                .expect(404);
 
         ADMIN.post("partners/" + party + "/details", entry("资料酒业", "D-9")).expect(200);
 
@@ -100,18 +123,24 @@ class ListedPartnersIT {
     @Test
     void filesAndTheAppFindAReceiverByItsNumber() {
         upload(HEADER, "1,1-23,重名烟酒,,,,,广东省", "2,12-3,重名烟酒,,,,,广东省");
-        assertThat(ADMIN.csv("imports?act=ship", "code,to", bottles.code(0) + ",重名烟酒").text()).doesNotContain("\"errors\":[]");
-        String file = ADMIN.csv("imports?act=ship", "code,to", bottles.code(0) + ",12-3").object().getString("id");
+        assertThat(ADMIN.csv("imports?act=ship", "code,to", bottles.code(0) + ",重名烟酒")
+                        .text())
+                .doesNotContain("\"errors\":[]");
+        String file = ADMIN.csv("imports?act=ship", "code,to", bottles.code(0) + ",12-3")
+                .object()
+                .getString("id");
         ADMIN.record("imports/" + file + "/commits", Body.EMPTY);
         assertThat(ADMIN.list("tiers?q=12-3").getFirst().getInt("items")).isEqualTo(1);
         assertThat(ADMIN.list("tiers?q=1-23").getFirst().getInt("items")).isZero();
 
-        assertThat(ADMIN.csv("sites/imports", "门店,省份,经销商", "一号店,广东,重名烟酒").faults()).containsExactly("tiers.file-unclear");
+        assertThat(ADMIN.csv("sites/imports", "门店,省份,经销商", "一号店,广东,重名烟酒").faults())
+                .containsExactly("tiers.file-unclear");
         ADMIN.csv("sites/imports", "门店,省份,经销商", "一号店,广东,1-23").expect(200);
         assertThat(ADMIN.list("tiers?q=1-23").getFirst().getInt("sites")).isEqualTo(1);
 
         JsonObject work = ADMIN.read("work");
-        assertThat(Reply.rows(work, "receivers")).anyMatch(one -> one.getString("number", "").equals("12-3"));
+        assertThat(Reply.rows(work, "receivers"))
+                .anyMatch(one -> one.getString("number", "").equals("12-3"));
         String again = "work?known=" + work.getString("receiversVersion");
         assertThat(ADMIN.read(again).getJsonArray("receivers")).isEmpty();
         upload(HEADER, "1,12-4,后来烟酒,,,,,广东省");
@@ -120,7 +149,8 @@ class ListedPartnersIT {
 
     @Test
     void aDealerThatSignsInLaterKeepsItsPartyItsGoodsAndItsCaseLabels() {
-        String party = ADMIN.record("tiers", dealer("后进商行").and("details", Body.of("number", "E-1"))).getString("party");
+        String party = ADMIN.record("tiers", dealer("后进商行").and("details", Body.of("number", "E-1")))
+                .getString("party");
         String sscc = Sscc.withCheck("39506000000940001").value();
         ADMIN.record("packings", bottles.items(0, 3).and("sscc", sscc));
         ADMIN.record("shipments", Body.of("unit", sscc).and("to", party).and("advice", Body.of("despatch", "DN-E1")));
@@ -137,12 +167,14 @@ class ListedPartnersIT {
         dealer.record("sales", bottles.items(0, 0).in("CN-GD"));
         assertThat(bottles.acts(0)).containsSubsequence("ship", "receive", "sell");
         JsonObject row = only("E-1");
-        assertThat(row.getString("party") + " " + row.getBoolean("joined") + " " + row.getString("state")).isEqualTo(party + " true ACTIVE");
+        assertThat(row.getString("party") + " " + row.getBoolean("joined") + " " + row.getString("state"))
+                .isEqualTo(party + " true ACTIVE");
     }
 
     @Test
     void aDistributorListsItsOwnShopsAndSeesNoDetails() {
-        JsonObject admitted = ADMIN.record("tiers", dealer("总代商贸").and("login", "top@listed.example").and("admits", true));
+        JsonObject admitted = ADMIN.record(
+                "tiers", dealer("总代商贸").and("login", "top@listed.example").and("admits", true));
         ApiClient distributor = join(admitted.getString("token"));
         long organisations = APPLICATION.the(Organisations.class).count();
         distributor.csv("tiers/imports", "名称,电话", "街角小店,123").expect(200);
@@ -152,13 +184,21 @@ class ListedPartnersIT {
         assertThat(APPLICATION.the(Organisations.class).count()).isEqualTo(organisations);
         ADMIN.post("partners/" + shop + "/details", entry("街角小店", "SECRET-1")).expect(200);
 
-        assertThat(distributor.get("tiers").text() + distributor.get("work").text()).contains(shop).doesNotContain("SECRET");
+        assertThat(distributor.get("tiers").text() + distributor.get("work").text())
+                .contains(shop)
+                .doesNotContain("SECRET");
         assertThat(distributor.list("tiers?q=SECRET")).isEmpty();
-        assertThat(distributor.post("tiers", dealer("编号小店").and("details", Body.of("number", "Z"))).faults()).containsExactly("partners.details-by-brand");
+        assertThat(distributor
+                        .post("tiers", dealer("编号小店").and("details", Body.of("number", "Z")))
+                        .faults())
+                .containsExactly("partners.details-by-brand");
         String stranger = ADMIN.record("tiers", dealer("无关商行")).getString("party");
         ADMIN.record("shipments", bottles.all().and("to", admitted.getString("party")));
         distributor.record("receipts", bottles.all().in("CN-GD"));
-        assertThat(distributor.post("shipments", bottles.all().and("to", stranger).in("CN-GD")).faults()).containsExactly("partners.not-for-shipping");
+        assertThat(distributor
+                        .post("shipments", bottles.all().and("to", stranger).in("CN-GD"))
+                        .faults())
+                .containsExactly("partners.not-for-shipping");
         distributor.record("shipments", bottles.all().and("to", shop).in("CN-GD"));
 
         distributor.send("POST", "tiers/" + stranger + "/links").expect(404);
@@ -188,16 +228,23 @@ class ListedPartnersIT {
     private static List<Long> daysLeft(String party) {
         return ADMIN.list("partners/authorisations").stream()
                 .filter(row -> row.getString("to").equals(party) && !row.getBoolean("revoked"))
-                .map(row -> Duration.ofMillis(row.getJsonNumber("until").longValue() - APPLICATION.clock().millis()).toDays())
+                .map(row -> Duration.ofMillis(row.getJsonNumber("until").longValue()
+                                - APPLICATION.clock().millis())
+                        .toDays())
                 .toList();
     }
 
     private static String link(ApiClient patron, String party) {
-        return patron.send("POST", "tiers/" + party + "/links").expect(200).object().getString("token");
+        return patron.send("POST", "tiers/" + party + "/links")
+                .expect(200)
+                .object()
+                .getString("token");
     }
 
     private static ApiClient join(String token) {
-        Invitations.Joined joined = (Invitations.Joined) APPLICATION.the(Invitations.class).accept(token, "sorghum from the red river");
-        return ApiClient.of(APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow());
+        Invitations.Joined joined =
+                (Invitations.Joined) APPLICATION.the(Invitations.class).accept(token, "sorghum from the red river");
+        return ApiClient.of(
+                APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow());
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -34,21 +35,34 @@ class ManyDealersIT {
 
     private record Distiller(TestBrand brand, Batch bottles, List<String> dealers) {
         static Distiller of(TestBrand brand) {
-            return new Distiller(brand, brand.released(brand.product("Baijiu"), 2 * ROUNDS),
-                    brand.admin.list("partners").stream().map(row -> row.getString("party")).toList());
+            return new Distiller(
+                    brand,
+                    brand.released(brand.product("Baijiu"), 2 * ROUNDS),
+                    brand.admin.list("partners").stream()
+                            .map(row -> row.getString("party"))
+                            .toList());
         }
 
         void ship(int item) {
-            brand.admin.post("shipments", bottles.items(item, item).and("to", dealers.get(item % dealers.size())).in("CN-SC")).expect(202);
+            brand.admin
+                    .post(
+                            "shipments",
+                            bottles.items(item, item)
+                                    .and("to", dealers.get(item % dealers.size()))
+                                    .in("CN-SC"))
+                    .expect(202);
         }
 
         void page(int item) {
- ApiClient.VISITOR.get("/01/" + bottles.gtin() + "/21/" + bottles.code(item)).expect(200);
+            ApiClient.VISITOR
+                    .get("/01/" + bottles.gtin() + "/21/" + bottles.code(item))
+                    .expect(200);
         }
 
         /** The last ten, because a full page of 50 would measure the size of a page. */
         void list() {
-            assertThat(brand.admin.list("tiers?offset=" + (dealers.size() - FEW))).hasSize(FEW);
+            assertThat(brand.admin.list("tiers?offset=" + (dealers.size() - FEW)))
+                    .hasSize(FEW);
         }
     }
 
@@ -63,9 +77,14 @@ class ManyDealersIT {
 
         System.out.printf(Locale.ROOT, "dealers: %,d imported and certified in %d s%n", DEALERS, taken.toSeconds());
         assertThat(databases()).isEqualTo(databases);
-        assertThat(large.admin.list("tiers")).hasSize(DEALERS).allMatch(row -> !row.getJsonArray("territory").isEmpty());
+        assertThat(large.admin.list("tiers"))
+                .hasSize(DEALERS)
+                .allMatch(row -> !row.getJsonArray("territory").isEmpty());
         assertThat(taken).isLessThanOrEqualTo(IMPORT_MAX);
-        System.out.printf(Locale.ROOT, "dealers: the same file again in %d s%n", upload(large, DEALERS).toSeconds());
+        System.out.printf(
+                Locale.ROOT,
+                "dealers: the same file again in %d s%n",
+                upload(large, DEALERS).toSeconds());
 
         Distiller few = Distiller.of(small);
         Distiller many = Distiller.of(large);
@@ -73,14 +92,23 @@ class ManyDealersIT {
         compare("a shipment", many::ship, few::ship);
         APPLICATION.settleAndPublish();
         compare("a verdict", many.bottles()::verdict, few.bottles()::verdict);
- compare("an item's page", many::page, few::page);
+        compare("an item's page", many::page, few::page);
         compare("the list of partners", round -> many.list(), round -> few.list());
     }
 
     private static Duration upload(TestBrand brand, int dealers) {
-        Stream<String> rows = IntStream.range(0, dealers).mapToObj(dealer -> "D%05d,示例商贸%d号,联系人%d,0000-%07d,示例路%d号,业务%d部,%s"
-                .formatted(dealer, dealer, dealer, dealer, dealer, dealer % 50, CITIES.get(dealer % CITIES.size())));
-        String[] file = Stream.concat(Stream.of("经销商编号,经销商名称,联系人,电话,地址,业务员,销售区域"), rows).toArray(String[]::new);
+        Stream<String> rows = IntStream.range(0, dealers)
+                .mapToObj(dealer -> "D%05d,示例商贸%d号,联系人%d,0000-%07d,示例路%d号,业务%d部,%s"
+                        .formatted(
+                                dealer,
+                                dealer,
+                                dealer,
+                                dealer,
+                                dealer,
+                                dealer % 50,
+                                CITIES.get(dealer % CITIES.size())));
+        String[] file =
+                Stream.concat(Stream.of("经销商编号,经销商名称,联系人,电话,地址,业务员,销售区域"), rows).toArray(String[]::new);
         long start = System.nanoTime();
         brand.admin.csv("tiers/imports", file).expect(200);
         APPLICATION.settleAndPublish();
@@ -115,7 +143,8 @@ class ManyDealersIT {
 
     private static long databases() throws SQLException {
         try (Connection server = APPLICATION.connectAsAdministrator();
-                ResultSet count = server.createStatement().executeQuery("SELECT COUNT(*) FROM information_schema.schemata")) {
+                ResultSet count =
+                        server.createStatement().executeQuery("SELECT COUNT(*) FROM information_schema.schemata")) {
             count.next();
             return count.getLong(1);
         }
