@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
@@ -188,8 +187,7 @@ public class TerritoryService {
         if (partners.isPartner(self, party)) {
             return Optional.of(self);
         }
-        return organisations
-                .partyById(Sql.ascii(party))
+        return Optional.of(party).filter(id -> id.matches("[0-9a-f]{32}")).flatMap(organisations::partyById)
                 .filter(found ->
                         found.organisation().equals(self) && !found.tenant().equals(self))
                 .map(Party::tenant);

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Stores a {@link DirectoryChange}: a brand's in one transaction, with its keys, territories and entries for the chain. */
 @ApplicationScoped
@@ -31,7 +30,7 @@ class DirectoryWriter {
     private final Organisations organisations;
     private final PartnerRepository partners;
     private final ListedPartnerRepository listed;
-    private final AdmissionEntries entries;
+    private final AdmissionChainRepository entries;
     private final TerritoryService territories;
 
     @Inject
@@ -40,7 +39,7 @@ class DirectoryWriter {
             Organisations organisations,
             PartnerRepository partners,
             ListedPartnerRepository listed,
-            AdmissionEntries entries,
+            AdmissionChainRepository entries,
             TerritoryService territories) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
@@ -80,23 +79,22 @@ class DirectoryWriter {
         for (NewPartner partner : change.added()) {
             partner.organisation()
                     .ifPresent(
-                            id -> keys.put(partner.party(), entries.keyOf(id, partner.party(), brand.organisation())));
+                            id -> keys.put(partner.party(), unitOfWork.inDatabaseOf(id, session -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
         }
         if (patron.isBrand()) {
             return unitOfWork.inOwnDatabase(session -> {
                 partners.lock();
-                return run.portion(session, () -> writeOfBrand(session, patron, change, keys));
+                return run.portion(session, () -> writeOfBrand( patron, change, keys));
             });
         }
         // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the
         // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), session -> prepare(brand, change)));
         return unitOfWork.inOwnDatabase(session ->
-                run.portion(session, () -> stored(change, entries.write(session, patron, change, keys))));
+                run.portion(session, () -> stored(change, entries.write( patron, change, keys))));
     }
 
-    private ListOutcome writeOfBrand(
-            Session session, Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+    private ListOutcome writeOfBrand( Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
@@ -113,7 +111,7 @@ class DirectoryWriter {
                 unitOfWork.now());
         Map<String, AdmissionKey> keys = new HashMap<>(ofOrganisations);
         keys.putAll(prepare(brand.party(), change));
-        return stored(change, entries.write(session, brand, change, keys));
+        return stored(change, entries.write( brand, change, keys));
     }
 
     /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -45,6 +46,12 @@ class ListedPartnerRepository {
         }
         Sql.insert(session, "INSERT INTO listed_partner (party_id, parent, preset, key_id, wrapped_seed)", rows, "");
         return keys;
+    }
+
+    /** For a partner with an organisation, whose own database is open. */
+    AdmissionKey addOwnKey(OrganisationId partner, String party, OrganisationId brand) {
+        PartyKey key = keyring.partyKey(session, partner, party, brand);
+        return AdmissionKey.of(key.keyId(), key.publicKey());
     }
 
     Optional<ListedPartner> find(String party) {

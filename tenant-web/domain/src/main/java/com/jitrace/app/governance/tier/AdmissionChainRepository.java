@@ -5,10 +5,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.partner.WorkshopAdmitted;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
@@ -19,7 +16,7 @@ import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Limits;
 import com.jitrace.chain.entry.Statement;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,62 +27,56 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** Writes the entries that admit partners and authorise them, as one decision unless the authorisations must wait for the brand's own key. */
-@ApplicationScoped
-class AdmissionEntries {
+@Dependent
+class AdmissionChainRepository {
     /** With an admission for each, they stay within the limits of a batch. */
     private static final int AUTHORISATIONS_PER_DECISION_MAX = 400;
 
     private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
-    private final Keyring keyring;
+ private final Session session;
     private final Commitments commitments;
     private final Outbox outbox;
     private final Events events;
     private final SecurityLog log;
 
     @Inject
-    AdmissionEntries(
+    AdmissionChainRepository(
             UnitOfWork unitOfWork,
-            Keyring keyring,
+            Session session,
             Commitments commitments,
             Outbox outbox,
             Events events,
             SecurityLog log) {
         this.unitOfWork = unitOfWork;
-        this.keyring = keyring;
+        this.session = session;
         this.commitments = commitments;
         this.outbox = outbox;
         this.events = events;
         this.log = log;
     }
 
-    /** Makes the key of a partner with an organisation, in that one's database. */
-    AdmissionKey keyOf(OrganisationId partner, String party, OrganisationId brand) {
-        PartyKey key = unitOfWork.inDatabaseOf(partner, session -> keyring.partyKey(session, partner, party, brand));
-        return AdmissionKey.of(key.keyId(), key.publicKey());
-    }
-
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
-    List<Long> write(Session session, Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
-        Map<String, Admit> admissions = admissions(session, patron, change.added(), keys);
+    List<Long> write(Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
+        Map<String, Admit> admissions = admissions(patron, change.added(), keys);
         boolean held = new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
         for (List<Authorise> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();
             some.forEach(one -> Optional.ofNullable(admissions.get(one.to())).ifPresent(statements::add));
             if (held && !statements.isEmpty()) {
-                add(session, patron, statements);
+                add(patron, statements);
                 statements.clear();
             }
             statements.addAll(some);
-            submissions.add(add(session, patron, statements));
+            submissions.add(add(patron, statements));
         }
-        announce(session, change.added());
+        announce( change.added());
         return submissions;
     }
 
-    private long add(Session session, Patron patron, List<Statement> statements) {
+    private long add(Patron patron, List<Statement> statements) {
         SignedIn who = unitOfWork.user();
         return outbox.add(
                 session,
@@ -97,7 +88,7 @@ class AdmissionEntries {
     }
 
     private Map<String, Admit> admissions(
-            Session session, Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+            Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = new HashMap<>();
         List<Opening> names = new ArrayList<>();
         for (NewPartner partner : added) {
@@ -135,7 +126,7 @@ class AdmissionEntries {
     }
 
     /** A file gets one entry of the security log, which thousands would make unreadable. */
-    private void announce(Session session, List<NewPartner> added) {
+    private void announce( List<NewPartner> added) {
         added.stream()
                 .filter(partner -> partner.preset() == Preset.WORKSHOP)
                 .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));
