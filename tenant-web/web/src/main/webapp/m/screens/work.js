@@ -2,6 +2,7 @@
 import { changeScans, codeOf, scans, send, signedIn } from '../outbox.js';
 import { packFields, packValues } from '../pack-fields.js';
 import { placeForm } from '../place.js';
+import { receiverChoice } from '../receivers.js';
 import { prepare, scanner } from '../scanner.js';
 import { ask, expecting } from '../server.js';
 import { read, write } from '../store.js';
@@ -10,7 +11,6 @@ import {
   button,
   card,
   chip,
-  choice,
   codeField,
   explain,
   flat,
@@ -180,11 +180,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
     ),
     await listed(screen, open),
     form('work.record', record, [
-      hasAddressee(act) &&
-        choice(
-          'to',
-          receivers.map(one => [one.party, one.name]),
-        ),
+      hasAddressee(act) && receiverChoice(receivers),
       packFields(step),
       act !== 'partner-transfers' && aside('work.place', name),
     ]),

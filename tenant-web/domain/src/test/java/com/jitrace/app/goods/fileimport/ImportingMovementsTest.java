@@ -87,7 +87,7 @@ class ImportingMovementsTest {
         pack(wine, 6, other);
         APPLICATION.settle();
         String name = APPLICATION.the(Partners.class).all(wine.brand().id()).stream()
-                .filter(partner -> partner.partyId().equals(wine.shop().party(wine.brand())))
+                .filter(partner -> partner.party().equals(wine.shop().party(wine.brand())))
                 .findFirst()
                 .orElseThrow()
                 .name();

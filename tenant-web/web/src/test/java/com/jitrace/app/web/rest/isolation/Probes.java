@@ -281,6 +281,7 @@ final class Probes {
                     "{\"acts\":[\"sell\"],\"products\":[\"*\"],\"regions\":[\"*\"],\"from\":1,\"until\":2}",
                     Kind.PARTY),
             post("/api/v1/partners/{party}/addressees", "{\"parties\":[]}", Kind.PARTY),
+            post("/api/v1/partners/{party}/details", "{\"name\":\"Renamed\",\"details\":{}}", Kind.PARTY),
             get("/api/v1/partners/{party}/territories", Kind.PARTY),
             post("/api/v1/partners/{party}/territories", "{\"places\":[\"*\"]}", Kind.PARTY),
             get("/api/v1/reports/{id}", Kind.REPORT),

@@ -1,0 +1,142 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.partner.WorkshopAdmitted;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.chain.entry.Admit;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Writes the entries that admit partners and authorise them, as one decision unless the authorisations must wait for the brand's own key. */
+@Dependent
+class AdmissionChainRepository {
+    /** With an admission for each, they stay within the limits of a batch. */
+    private static final int AUTHORISATIONS_PER_DECISION_MAX = 400;
+
+    private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
+
+    private final UnitOfWork unitOfWork;
+ private final Session session;
+    private final Commitments commitments;
+    private final Outbox outbox;
+    private final Events events;
+    private final SecurityLog log;
+
+    @Inject
+    AdmissionChainRepository(
+            UnitOfWork unitOfWork,
+            Session session,
+            Commitments commitments,
+            Outbox outbox,
+            Events events,
+            SecurityLog log) {
+        this.unitOfWork = unitOfWork;
+        this.session = session;
+        this.commitments = commitments;
+        this.outbox = outbox;
+        this.events = events;
+        this.log = log;
+    }
+
+    /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
+    List<Long> write(Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
+        Map<String, Admit> admissions = admissions(patron, change.added(), keys);
+        boolean held = new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent();
+        List<Long> submissions = new ArrayList<>();
+        for (List<Authorise> some : decisions(change.grants())) {
+            List<Statement> statements = new ArrayList<>();
+            some.forEach(one -> Optional.ofNullable(admissions.get(one.to())).ifPresent(statements::add));
+            if (held && !statements.isEmpty()) {
+                add(patron, statements);
+                statements.clear();
+            }
+            statements.addAll(some);
+            submissions.add(add(patron, statements));
+        }
+        announce( change.added());
+        return submissions;
+    }
+
+    private long add(Patron patron, List<Statement> statements) {
+        SignedIn who = unitOfWork.user();
+        return outbox.add(
+                session,
+                who.organisation(),
+                patron.party().id(),
+                statements.getFirst().type(),
+                who,
+                statements);
+    }
+
+    private Map<String, Admit> admissions(
+            Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+        Map<String, Admit> admissions = new HashMap<>();
+        List<Opening> names = new ArrayList<>();
+        for (NewPartner partner : added) {
+            Opening name = commitments.commitTo(partner.named());
+            AdmissionKey key = Objects.requireNonNull(keys.get(partner.party()));
+            names.add(name);
+            admissions.put(
+                    partner.party(),
+                    new Admit(
+                            partner.party(),
+                            name.commitment(),
+                            key.id(),
+                            key.publicKey(),
+                            patron.right().map(CertifiedAuthorisation::id)));
+        }
+        Opening.insertMissing(session, names);
+        return admissions;
+    }
+
+    private static List<List<Authorise>> decisions(List<TerritoryGrant> grants) {
+        List<List<Authorise>> decisions = new ArrayList<>();
+        int bytes = 0;
+        for (TerritoryGrant grant : grants) {
+            int more = grant.authorisation().body().canonical().length;
+            if (decisions.isEmpty()
+                    || decisions.getLast().size() == AUTHORISATIONS_PER_DECISION_MAX
+                    || bytes + more > AUTHORISATION_BYTES_PER_DECISION_MAX) {
+                decisions.add(new ArrayList<>());
+                bytes = 0;
+            }
+            decisions.getLast().add(grant.authorisation());
+            bytes += more;
+        }
+        return decisions;
+    }
+
+    /** A file gets one entry of the security log, which thousands would make unreadable. */
+    private void announce( List<NewPartner> added) {
+        added.stream()
+                .filter(partner -> partner.preset() == Preset.WORKSHOP)
+                .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));
+        if (!added.isEmpty()) {
+            String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
+            log.record(
+                    session,
+                    unitOfWork.user(),
+                    SecurityEvent.Kind.PARTNER_ADMITTED,
+                    added.getFirst().entry().name() + more);
+        }
+    }
+}
