@@ -1,11 +1,15 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 @param com.jitrace.app.web.template.PageParts parts
 @param com.jitrace.app.web.template.LegalLinks legal
+@param boolean scanned = false
 !{var text = page.text();}
 !{var asks = page.reasonsSection().asks();}
 !{var inside = page.detailsSection().inside();}
 @template.branded(page = page, parts = parts, legal = legal, title = page.label(), content = @`
 <main class="wide">
+  @if(scanned)
+    @template.scanned(page)
+  @endif
   @template.verdict(page)
   @template.owning(page, parts)
   @if(page.isKnown())

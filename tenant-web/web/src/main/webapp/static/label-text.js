@@ -2,6 +2,7 @@
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 20;
 const ITEM_LINK = /\/(?:01\/\d{8,14}(?:\/(?:22|10)\/[^/]+){0,2}\/21|c(?!\/.*\/21\/))\/([^/]+)/i;
+const HIDDEN_CODE_LINK = /\/h\/([0-9A-Z]{20})(?:[0-9A-Z]{13})?[/|]?$/i;
 const SEPARATOR = /[<{[](?:GS|RS|EOT|FNC1)[>}\]]|[\x1d\x1e\x04\u241d\u241e\u2404~^]/gi;
 const ELEMENT = /^(?:00\d{18}|0[123]\d{14}|1[1-9]\d{6}|20\d{2}|3[1-6]\d{8}|41\d{14}|21.{0,20})/;
 
@@ -53,7 +54,8 @@ export function codeIn(seen) {
   const text = seen.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212]/gu, '-').trim()
     .replace(SEPARATOR, '|')
     .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
-  const link = text.split(/[?#]/)[0].match(ITEM_LINK);
+  const path = text.split(/[?#]/)[0];
+  const link = path.match(HIDDEN_CODE_LINK) ?? path.match(ITEM_LINK);
   if (link) return tidy(link[1]);
   const tight = text.replace(/^[\p{L} ./]{1,24}:(?!\/)/u, '').replace(/[\s-]/g, '');
   const serials = tight.startsWith('(') ? [...tight.matchAll(/\(21\)([^(|]*)/g)].map(found => found[1])

@@ -9,7 +9,7 @@ import { backingNote, disputeForm } from './dispute.js';
 import { withSecret } from './key.js';
 
 export function hiddenOrRefuse(typed) {
-  const inner = hiddenCode(typed);
+  const inner = hiddenCode(typed.match(/\/h\/\w{20}(\w{13})/)?.[1] ?? typed);
   if (!inner) throw new Refusal('MISTYPED');
   return inner;
 }

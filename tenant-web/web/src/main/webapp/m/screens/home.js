@@ -18,6 +18,7 @@ async function open(screen, scanned) {
   const url = /^https?:\/\//i.test(scanned) && h('a', {href: scanned});
   if (url.origin === location.origin && url.pathname === '/m/') return screen.go(url.hash || '#home');
   if (url.origin === location.origin && url.pathname.startsWith('/own/')) return location.assign(url.pathname);
+  if (url && /^\/h\/\w{33}$/.test(url.pathname)) return location.assign(`${url.pathname}?lang=${language}`);
   if (url && !/\/(01|c)\//i.test(url.pathname)) throw new Refusal('FOREIGN', {value: url.host});
   refuseSecrets(scanned);
   await change('checked', [], all => [{scanned, at: Date.now()}, ...all.filter(one => one.scanned !== scanned)].slice(0, CHECKED_MAX));

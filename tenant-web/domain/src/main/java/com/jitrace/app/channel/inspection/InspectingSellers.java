@@ -16,7 +16,9 @@ import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Verifying;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -66,13 +68,24 @@ public class InspectingSellers {
     public ShelfItem lookUp(String scanned, String place, String city) {
         return codeLookup
                 .read(unitOfWork.user().organisation(), scanned)
-                .filter(code -> unitOfWork
-                        .inOwnDatabase(session ->
-                                codeLookup.locate(session, unitOfWork.user().organisation(), code))
-                        .isPresent())
+                .filter(code -> isIssued(code, HiddenCodeLink.read(scanned)))
                 .map(code -> known(scanned, verifying.look(code.value()), SellerVisit.area(place, city)))
-                .orElseGet(() ->
-                        new ShelfItem(scanned, ShelfItem.Sign.NOT_ISSUED, "", Optional.empty(), Optional.empty()));
+                .orElseGet(() -> new ShelfItem(
+                        HiddenCodeLink.withoutHiddenCode(scanned),
+                        CodeLookup.isHiddenCodeAlone(scanned) ? ShelfItem.Sign.HIDDEN_CODE : ShelfItem.Sign.NOT_ISSUED,
+                        "",
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
+    private boolean isIssued(Code code, Optional<HiddenCodeLink> cap) {
+        return unitOfWork.inOwnDatabase(session -> codeLookup
+                .locate(session, unitOfWork.user().organisation(), code)
+                .filter(item -> cap.map(link -> codeLookup.isHiddenCode(
+                                session, item, link.hiddenCode().reveal()))
+                        .orElse(true))
+                .isPresent());
     }
 
     private ShelfItem known(String scanned, ProvableVerdict answer, String place) {
@@ -154,7 +167,7 @@ public class InspectingSellers {
                 .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(
                         "shelf-" + sign.name().toLowerCase(Locale.ROOT).replace('_', '-'), count)));
         shelf.stream()
-                .filter(one -> one.item().isEmpty())
+                .filter(one -> one.sign() == ShelfItem.Sign.NOT_ISSUED)
                 .limit(QUOTED_CODES_MAX)
                 .map(ShelfItem::scanned)
                 .forEach(text -> reasons.add(new AlertFinding.Reason(

@@ -22,6 +22,8 @@ public record ShelfItem(
     public enum Sign {
         FITS,
         NOT_ISSUED,
+        /** It says nothing until a search has found its item. */
+        HIDDEN_CODE,
         RECALLED,
         LOST,
         NOT_FOR_SALE,
@@ -59,7 +61,7 @@ public record ShelfItem(
 
     /** Testers and the parts of sets are on honest shelves too. */
     public boolean isSuspect() {
-        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART;
+        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART && sign != Sign.HIDDEN_CODE;
     }
 
     /** To whom it was shipped and when, or "" for a code that is not the brand's. */

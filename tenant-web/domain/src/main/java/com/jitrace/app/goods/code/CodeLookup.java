@@ -208,6 +208,11 @@ public class CodeLookup {
         return BatchCodes.isInnerForm(typed);
     }
 
+    /** The same for a text that may be anything. One in 32 barcodes has that form too, and next to no hidden code has only digits. */
+    public static boolean isHiddenCodeAlone(String text) {
+        return looksLikeHiddenCode(text) && !CrockfordBase32.tidy(text).matches("[0-9]+");
+    }
+
     /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
     public boolean isHiddenCode(Session session, IssuedItem item, String typed) {
         String hidden = batches.of(session, item.brand(), item.ref())

@@ -43,6 +43,7 @@ public record LabelText(
     private static final Pattern GAPS = Pattern.compile("[\\s-]+");
     private static final Pattern ITEM_LINK =
             Pattern.compile("(?i)/(?:01/([0-9]{8,14})(?:/22/[^/]+|/10/([^/]+)){0,2}/21|c(?!/.*/21/))/([^/|]+)");
+    private static final Pattern HIDDEN_CODE_LINK = Pattern.compile("(?i)/h/([0-9A-Z]{20})(?:[0-9A-Z]{13})?[/|]?$");
     private static final Pattern UNIT_LINK = Pattern.compile("/00/([0-9]{18})(?:[/|]|$)");
     private static final Pattern BETWEEN_LABELS = Pattern.compile("(?i)[\\s\\p{Z},;，；]+|(?=https?://)");
     private static final Pattern CODE_FORM = Pattern.compile("[0-9A-Za-z]{" + Code.LENGTH + "}");
@@ -114,6 +115,10 @@ public record LabelText(
 
     private static Optional<LabelText> ofLink(String text) {
         String path = text.split("[?#]", 2)[0];
+        Matcher hidden = HIDDEN_CODE_LINK.matcher(path);
+        if (hidden.find()) {
+            return Optional.of(ofElements(Map.of(LabelElements.SERIAL, hidden.group(1))));
+        }
         Matcher item = ITEM_LINK.matcher(path);
         if (!item.find()) {
             return UNIT_LINK

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
@@ -56,6 +57,8 @@ public class RevealingCodes {
         RECALL_FILTER,
         /** An item that a stored row names: of a case, dispute, passport, quarantine or owner's link. */
         SINGLE_ITEM,
+        /** The item of a hidden code that the brand's staff have read; only its number is shown. */
+        HIDDEN_CODE_SEARCH,
         /** The reader's own records as EPCIS events. */
         EVENTS,
         /** A batch that a supplier has drawn. */
@@ -66,7 +69,7 @@ public class RevealingCodes {
         private boolean isLogged() {
             return switch (this) {
                 case APPROVED_FILE, TAG_FILE, GATE_SNAPSHOT, SUPPLIED_ITEMS, EVENTS, DRAWN_LIST -> true;
-                case TAP_CHECK, RECALL_FILTER, SINGLE_ITEM, UNIT_CONTENTS -> false;
+                case TAP_CHECK, RECALL_FILTER, SINGLE_ITEM, HIDDEN_CODE_SEARCH, UNIT_CONTENTS -> false;
             };
         }
     }
@@ -110,6 +113,15 @@ public class RevealingCodes {
         public SecretText hidden(Code code) {
             require(purpose == CodePurpose.APPROVED_FILE);
             return new SecretText(batch.withCodes(codes -> codes.inner(code)));
+        }
+
+        /** The first item whose hidden code has this {@link HiddenCodeSearchJob#digest}. */
+        OptionalInt indexOfHidden(String digest, int first, int end) {
+            require(purpose == CodePurpose.HIDDEN_CODE_SEARCH);
+            return batch.withCodes(codes -> IntStream.range(first, end)
+                    .filter(index ->
+                            HiddenCodeSearchJob.digest(codes.inner(index)).equals(digest))
+                    .findFirst());
         }
 
         /** The 32 bytes from which the keys of the batch's NFC tags come. */
@@ -243,7 +255,14 @@ public class RevealingCodes {
                         && isAuthorised(session, party, HANDLING_ACTS, batch);
             case DRAWN_LIST -> isAuthorised(session, party, Set.of("commission"), batch);
             case UNIT_CONTENTS -> true;
-            case APPROVED_FILE, TAG_FILE, TAP_CHECK, GATE_SNAPSHOT, SUPPLIED_ITEMS, RECALL_FILTER, SINGLE_ITEM -> false;
+            case APPROVED_FILE,
+                    TAG_FILE,
+                    TAP_CHECK,
+                    GATE_SNAPSHOT,
+                    SUPPLIED_ITEMS,
+                    RECALL_FILTER,
+                    SINGLE_ITEM,
+                    HIDDEN_CODE_SEARCH -> false;
         };
     }
 

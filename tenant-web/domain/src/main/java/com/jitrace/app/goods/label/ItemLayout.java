@@ -29,7 +29,7 @@ record ItemLayout(
     List<Figure> figures(LabelItem item, Typesetter typesetter) {
         Barcode barcode = symbol.barcode() instanceof Barcode.Gs1Matrix sample
                 ? new Barcode.Gs1Matrix(facts.elements(item.code()), sample.side())
-                : new Barcode.Qr(facts.link(design.symbol(), item.code()));
+                : new Barcode.Qr(facts.symbolLink(design.symbol(), item));
         List<String> lines = lines(item);
         List<Figure> figures = new ArrayList<>(List.of(
                 new Figure.Symbol(symbol.x(), symbol.y(), symbol.module(), barcode),
@@ -40,15 +40,22 @@ record ItemLayout(
     }
 
     private List<String> lines(LabelItem item) {
+        String numbered = item.ref() + " no. " + item.number();
+        if (design.isHidden()) {
+            return List.of(inGroups(item.hiddenCode()), numbered);
+        }
         String prefix = fit == LabelFit.BARE ? "" : "(21)";
         int half = item.code().length() / 2;
         return fit.splitsCode()
                 ? List.of(prefix + item.code().substring(0, half), item.code().substring(half))
-                : List.of(prefix + item.code(), item.ref() + " no. " + item.number());
+                : List.of(prefix + item.code(), numbered);
     }
 
     /** What the brand should know before it prints. */
     List<Sentence> warnings() {
+        if (design.isHidden()) {
+            return warningsOfHiddenLabel();
+        }
         List<Sentence> warnings = new ArrayList<>();
         if (!design.symbol().meetsGs1Size(symbol.module())) {
             warnings.add(Sentence.of("labels.below-retail", design.symbol().moduleMillimetresMin));
@@ -58,6 +65,17 @@ record ItemLayout(
         }
         if (fit == LabelFit.BARE && !facts.packLines().isEmpty()) {
             warnings.add(Sentence.of("labels.lines-left-out", String.join("; ", facts.packLines())));
+        }
+        return warnings;
+    }
+
+    private List<Sentence> warningsOfHiddenLabel() {
+        List<Sentence> warnings = new ArrayList<>(List.of(Sentence.of("labels.pair")));
+        if (!design.symbol().meetsGs1Size(symbol.module())) {
+            warnings.add(Sentence.of("labels.hidden-small", design.symbol().moduleMillimetresMin));
+        }
+        if (fit == LabelFit.BARE) {
+            warnings.add(Sentence.of("labels.hidden-bare"));
         }
         return warnings;
     }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a brand's labels look, as it was typed; see {@link #faults}.
@@ -65,7 +66,10 @@ public record LabelDesign(
         name = oneLine(name);
         english = oneLine(english);
         chinese = oneLine(chinese);
-        parts = Set.copyOf(parts);
+        parts = symbol == Symbology.QR_HIDDEN
+                ? Stream.concat(parts.stream(), Stream.of(LabelPart.HIDDEN_CODE))
+                        .collect(Collectors.toUnmodifiableSet())
+                : Set.copyOf(parts);
     }
 
     /** A design in the console's languages. */
@@ -108,6 +112,11 @@ public record LabelDesign(
         return parts.contains(part);
     }
 
+    /** Whether the whole label goes under a cap or seal. It then has no field for a coating, and nothing for tills. */
+    boolean isHidden() {
+        return symbol == Symbology.QR_HIDDEN;
+    }
+
     public PageGrid grid() {
         return stock.grid(width, height);
     }
@@ -136,6 +145,7 @@ public record LabelDesign(
         return faults;
     }
 
+    /** Release 0.4 refuses symbols that it does not know, so it is told of a short link in place of the hidden one. */
     public String stored() {
         return CanonicalJson.EMPTY
                 .with("name", name)
@@ -143,7 +153,8 @@ public record LabelDesign(
                 .with("width", width)
                 .with("height", height)
                 .with("dpi", dpi)
-                .with("symbol", symbol.name())
+                .with("symbol", (isHidden() ? Symbology.QR_SHORT : symbol).name())
+                .withText("hiddenSymbol", Optional.of(symbol.name()).filter(any -> isHidden()))
                 .with("parts", parts.stream().map(LabelPart::name).sorted().toList())
                 .with("english", english)
                 .with("chinese", chinese)
@@ -159,7 +170,7 @@ public record LabelDesign(
                 (int) json.whole("width"),
                 (int) json.whole("height"),
                 (int) json.whole("dpi"),
-                Symbology.valueOf(json.text("symbol")),
+                Symbology.valueOf(json.optionalText("hiddenSymbol").orElse(json.text("symbol"))),
                 json.texts("parts").stream().map(LabelPart::valueOf).collect(Collectors.toSet()),
                 json.text("english"),
                 json.text("chinese"),

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.label.Gs1Data;
 import com.jitrace.app.label.Logo;
 import java.util.List;
@@ -25,6 +26,13 @@ public record LabelFacts(
 
     Gs1Data elements(String code) {
         return Gs1Data.of("01", gtin).and(lot.elements()).and("21", code);
+    }
+
+    /** What the label's QR code holds. */
+    String symbolLink(Symbology symbol, LabelItem item) {
+        return symbol == Symbology.QR_HIDDEN
+                ? HiddenCodeLink.of(base, item.code(), item.hiddenCode())
+                : link(symbol, item.code());
     }
 
     String link(Symbology symbol, String code) {

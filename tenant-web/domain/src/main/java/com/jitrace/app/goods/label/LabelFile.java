@@ -9,6 +9,7 @@ import com.jitrace.app.table.CsvLine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,7 @@ record LabelFile(ItemLayout layout, Typesetter typesetter) {
 
     private void writeRows(Iterator<LabelItem> items, OutputStream out) throws IOException {
         LabelFacts facts = layout.facts();
-        out.write(row(COLUMNS, "inner_code"));
+        out.write(row(COLUMNS, "inner_code", "inner_link"));
         while (items.hasNext()) {
             LabelItem item = items.next();
             out.write(row(
@@ -62,16 +63,19 @@ record LabelFile(ItemLayout layout, Typesetter typesetter) {
                             facts.lot().name(),
                             LotDays.text(facts.lot().expires()),
                             LotDays.text(facts.lot().bestBefore())),
-                    item.hiddenCode()));
+                    item.hiddenCode(),
+                    facts.symbolLink(layout.design().symbol(), item)));
         }
     }
 
-    private byte[] row(List<String> cells, String hidden) {
-        return CsvLine.of(
-                        layout.hiddenCode().isPresent()
-                                ? Stream.concat(cells.stream(), Stream.of(hidden))
-                                        .toList()
-                                : cells)
-                .getBytes(StandardCharsets.UTF_8);
+    private byte[] row(List<String> cells, String hiddenCode, String hiddenLink) {
+        List<String> all = new ArrayList<>(cells);
+        if (layout.design().has(LabelDesign.LabelPart.HIDDEN_CODE)) {
+            all.add(hiddenCode);
+        }
+        if (layout.design().isHidden()) {
+            all.add(hiddenLink);
+        }
+        return CsvLine.of(all).getBytes(StandardCharsets.UTF_8);
     }
 }

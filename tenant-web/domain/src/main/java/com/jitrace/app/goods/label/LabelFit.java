@@ -23,7 +23,7 @@ enum LabelFit {
 
     /** GS1's symbols need their readable text. */
     boolean suits(Symbology symbol) {
-        return this != BARE || symbol == Symbology.QR_SHORT;
+        return this != BARE || symbol == Symbology.QR_SHORT || symbol == Symbology.QR_HIDDEN;
     }
 
     /** The size for healthcare is GS1's smallest already. */

@@ -31,6 +31,7 @@ final class LayoutSearch {
 
     private static final double HEADING_EMS_MIN = 7;
     private static final double HIDDEN_CODE_EMS = 3;
+    private static final double HIDDEN_LINE_EMS = 9.5;
     private static final double BORDER_GAP_MM = 2;
 
     /** Where the heading and the readable text are, seen from the symbol. */
@@ -56,7 +57,7 @@ final class LayoutSearch {
         this.typesetter = typesetter;
         String code = LabelItem.SAMPLE.code();
         barcode = design.symbol().isQr()
-                ? new Barcode.Qr(facts.link(design.symbol(), code))
+                ? new Barcode.Qr(facts.symbolLink(design.symbol(), LabelItem.SAMPLE))
                 : Barcode.Gs1Matrix.fitting(facts.elements(code));
         sideModules = barcode.widthModules();
         double edge = fit != LabelFit.USUAL && design.stock() == LabelStock.ROLL
@@ -99,15 +100,14 @@ final class LayoutSearch {
         double quiet = barcode.quietModules() * module + (fit == LabelFit.USUAL ? 0.6 : 0.25);
         double corner = design.resolution().nearest(Math.max(margin, border + quiet));
         double behindSymbol = corner + sideModules * module + quiet;
-        double bottom =
-                design.grid().height() - margin - (design.has(LabelPart.HIDDEN_CODE) ? HIDDEN_CODE_EMS * size : 0);
+        double bottom = design.grid().height() - margin - (hasHiddenField() ? HIDDEN_CODE_EMS * size : 0);
         List<Figure> common = new ArrayList<>();
         LabelColumn heading = arrangement == Arrangement.BOTH_BELOW
-                ? column(common, indent(arrangement, corner, fit.codeEms * size), behindSymbol, size)
+                ? column(common, indent(arrangement, corner, codeEms() * size), behindSymbol, size)
                 : column(common, behindSymbol, corner, size);
         if (2 * corner + sideModules * module
                         > Math.min(design.grid().width(), design.grid().height())
-                || (design.has(LabelPart.HIDDEN_CODE) && behindSymbol > bottom)
+                || (hasHiddenField() && behindSymbol > bottom)
                 || !heading.holds(HEADING_EMS_MIN)) {
             return Optional.empty();
         }
@@ -117,7 +117,7 @@ final class LayoutSearch {
         LabelColumn text = arrangement == Arrangement.TEXT_BELOW
                 ? column(common, corner, Math.max(behindSymbol, heading.bottom()), size)
                 : heading;
-        if (fit != LabelFit.BARE) {
+        if (hasTradeData()) {
             text.text("(01)" + facts.gtin(), 1);
             text.text(
                     facts.lot().elements().stream()
@@ -127,10 +127,10 @@ final class LayoutSearch {
         }
         LabelColumn.Slot serial = text.slot(1);
         LabelColumn.Slot number = text.slot(1);
-        if (fit != LabelFit.BARE) {
+        if (hasTradeData()) {
             facts.packLines().forEach(line -> text.text(line, 1));
         }
-        if (text.bottom() > bottom || !text.holds(fit.codeEms) || !holdsHiddenField(common, corner, size)) {
+        if (text.bottom() > bottom || !text.holds(codeEms()) || !holdsHiddenField(common, corner, size)) {
             return Optional.empty();
         }
         if (border > 0) {
@@ -140,9 +140,8 @@ final class LayoutSearch {
                     design.grid().width() - 2 * border,
                     design.grid().height() - 2 * border));
         }
-        Optional<LabelColumn.Slot> hidden = design.has(LabelPart.HIDDEN_CODE)
-                ? Optional.of(hiddenField(common, corner, bottom, size))
-                : Optional.empty();
+        Optional<LabelColumn.Slot> hidden =
+                hasHiddenField() ? Optional.of(hiddenField(common, corner, bottom, size)) : Optional.empty();
         return Optional.of(new ItemLayout(
                 design,
                 facts,
@@ -154,6 +153,18 @@ final class LayoutSearch {
                 hidden));
     }
 
+    private boolean hasHiddenField() {
+        return design.has(LabelPart.HIDDEN_CODE) && !design.isHidden();
+    }
+
+    private boolean hasTradeData() {
+        return fit != LabelFit.BARE && !design.isHidden();
+    }
+
+    private double codeEms() {
+        return design.isHidden() ? HIDDEN_LINE_EMS : fit.codeEms;
+    }
+
     /** A symbol with nothing but the code below it is centred, and so is the code. */
     private double indent(Arrangement arrangement, double corner, double width) {
         return fit == LabelFit.BARE && arrangement == Arrangement.BOTH_BELOW
@@ -162,8 +173,7 @@ final class LayoutSearch {
     }
 
     private boolean holdsHiddenField(List<Figure> common, double left, double size) {
-        return !design.has(LabelPart.HIDDEN_CODE)
-                || column(common, left, 0, size).holds(LabelFit.USUAL.codeEms);
+        return !hasHiddenField() || column(common, left, 0, size).holds(LabelFit.USUAL.codeEms);
     }
 
     private LabelColumn column(List<Figure> common, double left, double top, double size) {

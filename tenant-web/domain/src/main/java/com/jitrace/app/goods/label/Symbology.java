@@ -8,7 +8,9 @@ public enum Symbology {
     QR_SHORT(0.396),
     /** An element string for retail. */
     DATA_MATRIX(0.396),
-    DATA_MATRIX_HEALTHCARE(0.254);
+    DATA_MATRIX_HEALTHCARE(0.254),
+    /** The link with the hidden code, for a second label under a cap or seal. GS1 does not cover it; its size is four dots at 300 dpi. */
+    QR_HIDDEN(0.33);
 
     static final double MODULE_MM_MAX = 0.99;
 
@@ -22,7 +24,7 @@ public enum Symbology {
     }
 
     boolean isQr() {
-        return this == QR || this == QR_SHORT;
+        return this == QR || this == QR_SHORT || this == QR_HIDDEN;
     }
 
     boolean meetsGs1Size(double moduleMillimetres) {

@@ -58,6 +58,11 @@ public class Jobs {
         this.log = log;
     }
 
+    /** Adds a job in a transaction of its own. */
+    public Job start(JobRequest order) {
+        return unitOfWork.inOwnDatabase(session -> start(session, order));
+    }
+
     /** Adds a job in the caller's transaction on the organisation's database; it starts after the commit. */
     public Job start(Session session, JobRequest order) {
         return startFor(session, unitOfWork.user(), order);

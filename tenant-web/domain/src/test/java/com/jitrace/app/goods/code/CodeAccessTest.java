@@ -49,6 +49,7 @@ class CodeAccessTest {
         ".openForCustomer(, SuppliedOriginals",
         "CodePurpose.RECALL_FILTER, RecalledCodes",
         "CodePurpose.SINGLE_ITEM, ListingWaitingParts",
+        "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
         "CodePurpose.EVENTS, FollowingRecords",
         "CodePurpose.DRAWN_LIST, CodeList",
         "CodePurpose.UNIT_CONTENTS, FindingEventGoods"

@@ -119,6 +119,17 @@ class LayoutSearchTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"16, 18, 300", "18, 20, 300", "24, 26, 203", "40, 20, 300"})
+    void aCapHasItsHiddenCodeAndItsNumber(int width, int height, int dpi) {
+        LabelDesign design = SampleLabels.roll(width, height, dpi, Symbology.QR_HIDDEN);
+        assertThat(SampleLabels.proof(design, SampleLabels.facts("L7")).svg(SampleLabels.item(11)))
+                .contains("M4TZ 9PKC 01DXW", "7F3KQ no. 12")
+                .doesNotContain(SampleLabels.GTIN);
+        assertThat(LabelDesign.parse(design.stored())).isEqualTo(design);
+        assertThat(design.stored()).as("what release 0.4 reads").contains("\"symbol\":\"QR_SHORT\"");
+    }
+
     @Test
     void whatCannotBePrintedIsRefused() {
         assertThat(Stream.of(

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.resolver.Linking;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
@@ -32,13 +33,13 @@ import java.util.stream.Stream;
 
 /**
  * Decides what is answered under a brand's own domain: the pages of its own codes and what they load. The brand can point its name elsewhere at any
- * time, so nothing with a session, a key or a form lives there. {@link SecurityFilter} refuses the host of each request that is not admitted here.
+ * time, so nothing with a session or a key lives there, and no form but that for its own hidden codes. {@link SecurityFilter} refuses the host of each request that is not admitted here.
  */
 public class BrandDomainFilter implements Filter {
     private static final Logger LOG = Logger.getLogger(BrandDomainFilter.class.getName());
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
     private static final Pattern SERVED = Pattern.compile(
-            "/|/verify|/proof/words|/chain/(genesis|succession|checkpoint)|/(01|c|label|media|static|packs|legal)/.*");
+            "/|/verify|/proof/words|/chain/(genesis|succession|checkpoint)|/(01|c|h|label|media|static|packs|legal)/.*");
     private static final Pattern AT_PLATFORM =
             Pattern.compile("/(m|report|voucher|passport|trust)/.*|/\\.well-known/gs1resolver");
     private static final Pattern BEFORE_CODE = Pattern.compile("^/(report|voucher|passport)");
@@ -84,7 +85,7 @@ public class BrandDomainFilter implements Filter {
         HttpServletResponse response = (HttpServletResponse) rawResponse;
         String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
         Optional<String> elsewhere = Optional.ofNullable(request.getHeader("Host"))
-                .filter(host -> READS.contains(request.getMethod())
+                .filter(host -> (READS.contains(request.getMethod()) || path.startsWith(HiddenCodeLink.PATH))
                         && (isPublic(path) || !NEVER_A_LINK.matcher(path).lookingAt()))
                 .flatMap(host -> domains.find(PORT.matcher(host).replaceFirst("")))
                 .flatMap(domain -> ofVendor(request, path, domain)
@@ -144,6 +145,9 @@ public class BrandDomainFilter implements Filter {
         Matcher media = MEDIA.matcher(path);
         if (media.lookingAt()) {
             return batchOwners.owner(media.group(1)).stream();
+        }
+        if (path.startsWith(HiddenCodeLink.PATH)) {
+            return LabelText.code(path).flatMap(code -> batchOwners.owner(code.ref())).stream();
         }
         Optional<OrganisationId> ofCode = Address.ofPath(
                         BEFORE_CODE.matcher(request.getRequestURI()).replaceFirst(""))

@@ -98,6 +98,10 @@ public final class ItemPage {
                 .orElse("");
     }
 
+    String code() {
+        return verdict.code();
+    }
+
     public String state() {
         return verdict.state().name();
     }

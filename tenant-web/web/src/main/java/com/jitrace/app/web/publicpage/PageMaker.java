@@ -66,13 +66,21 @@ class PageMaker {
     }
 
     /** The page on which an item's buyer gets its voucher. */
-    void answer(ItemPage page, VoucherServlet.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
+    void answer(ItemPage page, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt), request, response);
     }
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Content-Language", page.text().language().tag());
-        templates.answer("item.jte", Map.of("page", page), request, response);
+        templates.answer(
+                "item.jte",
+                Map.of(
+                        "page",
+                        page,
+                        "scanned",
+                        HiddenCodeCookies.scanned(request, page.code()).isPresent()),
+                request,
+                response);
     }
 }

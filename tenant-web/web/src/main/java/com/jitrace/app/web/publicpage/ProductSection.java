@@ -9,6 +9,7 @@ import com.jitrace.app.goods.catalogue.Link;
 import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.goods.code.IssuedItem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class ProductSection {
     }
 
     public String voucherAddress() {
-        return "/voucher" + asked.address().path() + "?" + asked.kept();
+        return HiddenCodeLink.PATH + wording.verdict().code() + "?" + asked.kept();
     }
 
     /** None or one. */

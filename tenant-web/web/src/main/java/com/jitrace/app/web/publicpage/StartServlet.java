@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -21,6 +22,7 @@ import java.util.Optional;
 @WebServlet({"", "/verify"})
 public class StartServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
+    private static final String HIDDEN_CODE_TYPED = "hidden";
 
     /**
      * What the page says in place of a verdict.
@@ -50,11 +52,19 @@ public class StartServlet extends HttpServlet {
         Texts text = Texts.in(language);
         Optional<VendorCodes.Lookup> adopted = vendorCodes.look(BrandDomainFilter.domainOf(request), typed);
         Optional<String> page = adopted.flatMap(VendorCodes.Lookup::page);
+        if (page.isEmpty() && CodeLookup.isHiddenCodeAlone(typed)) {
+            // the advice gets an address without the hidden code, because a consumer may share it
+            response.setStatus(HttpServletResponse.SC_SEE_OTHER);
+            response.setHeader("Location", "/?" + HIDDEN_CODE_TYPED + "=1&lang=" + language.tag());
+            return;
+        }
         Optional<Remark> remark = page.isPresent()
                 ? Optional.empty()
                 : foreignLink(typed, request, text)
                         .or(() -> barcode(typed, text))
-                        .or(() -> adopted.map(none -> withoutItem(none, typed, text)));
+                        .or(() -> adopted.map(none -> withoutItem(none, typed, text)))
+                        .or(() -> Optional.ofNullable(request.getParameter(HIDDEN_CODE_TYPED))
+                                .map(any -> hiddenCodeAlone(text)));
         if (!typed.isEmpty() && remark.isEmpty()) {
             String path = page.orElseGet(
                     () -> Address.ofTyped(typed).orElseGet(() -> noCode(typed)).path());
@@ -103,6 +113,15 @@ public class StartServlet extends HttpServlet {
                 text.say(key + ".head"),
                 text.say(key + ".text", none.brand()),
                 "/report" + noCode(typed).path() + "?lang=" + text.language().tag(),
+                "");
+    }
+
+    private static Remark hiddenCodeAlone(Texts text) {
+        return new Remark(
+                "grey",
+                text.say("start.hidden.head"),
+                text.say("start.hidden.text"),
+                report(noCode(""), ReportKind.CODE_MISSING, text),
                 "");
     }
 

@@ -31,6 +31,7 @@ final class MethodRule implements Rule {
                         || path.startsWith("/report/")
                         || path.startsWith("/passport/")
                         || path.startsWith("/voucher/")
+                        || path.startsWith("/h/")
                 ? READ_AND_POST
                 : READ;
     }

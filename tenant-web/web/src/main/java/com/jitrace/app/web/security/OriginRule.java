@@ -21,7 +21,7 @@ final class OriginRule implements Rule {
         if (asked.reads() || asked.withApiKey()) {
             return Optional.empty();
         }
-        boolean foreign = asked.origin().filter(o -> !hosts.isOwnOrigin(o)).isPresent()
+        boolean foreign = asked.origin().filter(o -> !isOwnOrigin(o, asked)).isPresent()
                 || asked.fetchSite().filter(s -> !OWN_SITES.contains(s)).isPresent();
         boolean silent = asked.origin().isEmpty() && asked.fetchSite().isEmpty();
         if (foreign) {
@@ -34,6 +34,11 @@ final class OriginRule implements Rule {
             return refused("With a session every change needs the header " + RequestFacts.PROGRAM_HEADER + ".");
         }
         return Optional.empty();
+    }
+
+    /** The form for a hidden code is also served under a brand's own domain, and the host has been admitted before. */
+    private boolean isOwnOrigin(String origin, RequestFacts asked) {
+        return hosts.isOwnOrigin(origin) || (asked.path().startsWith("/h/") && origin.endsWith("://" + asked.host()));
     }
 
     private static Optional<Refusal> refused(String detail) {

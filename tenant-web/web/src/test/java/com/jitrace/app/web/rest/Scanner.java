@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Reads printed labels with independent tools: librsvg draws them, zbar scans them (Debian librsvg2-bin and zbar-tools). */
-final class Scanner {
+public final class Scanner {
     private static final int WIDTH_PIXELS = 480;
     private static final long INSTALL_MINUTES_MAX = 10;
     private static final long TOOL_SECONDS_MAX = 60;
@@ -20,6 +20,16 @@ final class Scanner {
         install();
         Path png = Path.of(svg + ".png");
         run(TOOL_SECONDS_MAX, "rsvg-convert", "-w", String.valueOf(WIDTH_PIXELS), "-o", png.toString(), svg.toString());
+        return run(TOOL_SECONDS_MAX, "zbarimg", "--quiet", "--raw", png.toString())
+                .strip();
+    }
+
+    /** The same for a label that is printed at this resolution. */
+    public static String readAt(int dpi, Path svg) throws IOException, InterruptedException {
+        install();
+        Path png = Path.of(svg + ".png");
+        String dots = String.valueOf(dpi);
+        run(TOOL_SECONDS_MAX, "rsvg-convert", "-d", dots, "-p", dots, "-o", png.toString(), svg.toString());
         return run(TOOL_SECONDS_MAX, "zbarimg", "--quiet", "--raw", png.toString())
                 .strip();
     }

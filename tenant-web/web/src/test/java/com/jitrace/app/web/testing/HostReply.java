@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An answer of the test site to a request with another Host header, which the JDK's client does not send. */
 public record HostReply(int status, String text) {
@@ -19,12 +21,15 @@ public record HostReply(int status, String text) {
     }
 
     /** The text has the headers too. */
-    public static HostReply send(String method, String host, String path) {
+    public static HostReply send(String method, String host, String path, String... headers) {
         URI site = URI.create(TestSite.url());
         try (Socket socket = new Socket(site.getHost(), site.getPort())) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream()
-                    .write((method + " " + path + " HTTP/1.0\r\nHost: " + host + "\r\nAccept: text/html,*/*\r\n\r\n")
+                    .write((method + " " + path + " HTTP/1.0\r\nHost: " + host + "\r\nAccept: text/html,*/*\r\n"
+                                    + Stream.of(headers)
+                                            .map(header -> header + "\r\n")
+                                            .collect(Collectors.joining()) + "\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             String text = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new HostReply(Integer.parseInt(text.split(" ", 3)[1]), text);

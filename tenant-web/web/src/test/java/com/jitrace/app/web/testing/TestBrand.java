@@ -11,7 +11,10 @@ import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A brand and the API clients of its people. */
@@ -139,6 +142,27 @@ public final class TestBrand {
                 APPLICATION.the(CodeLookup.class).findBatch(ref).orElseThrow().productId(),
                 gtin,
                 serials);
+    }
+
+    /** Starts a campaign for the batch's product, with vouchers like 7F3KQ-A, and returns its id. */
+    public String offerVouchers(Batch batch, String... endings) {
+        String until = LocalDate.now(APPLICATION.clock()).plusDays(9).toString();
+        String id = admin.post(
+                        "campaigns",
+                        Body.of("title", "A gift")
+                                .and("terms", "Once")
+                                .and("product", batch.product())
+                                .and("until", until))
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
+        admin.csv(
+                        "campaigns/" + id + "/vouchers",
+                        "voucher",
+                        Stream.of(endings).map(one -> batch.ref() + "-" + one).collect(Collectors.joining("\n")))
+                .expect(200);
+        return id;
     }
 
     public List<String> hiddenCodes(Batch batch) {

@@ -7,13 +7,13 @@ import com.jitrace.app.web.epcis.QueryRoutes;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.publicpage.ElectronicLabelServlet;
+import com.jitrace.app.web.publicpage.HiddenCodeServlet;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.publicpage.LinkAnswers;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.publicpage.VendorCodes;
-import com.jitrace.app.web.publicpage.VoucherServlet;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
 import com.jitrace.app.web.rest.Api;
@@ -52,7 +52,7 @@ public final class WebBeans implements Extension {
             EpcisServlet.class,
             ItemServlet.class,
             ElectronicLabelServlet.class,
-            VoucherServlet.class,
+            HiddenCodeServlet.class,
             LanguageFileServlet.class,
             PassportServlet.class,
             LegalServlet.class,
@@ -84,6 +84,8 @@ public final class WebBeans implements Extension {
 
     private static final List<String> PACKAGE_PRIVATE = List.of(
             "publicpage.GuessDesk",
+            "publicpage.HiddenCodeCookies",
+            "publicpage.HiddenCodeForm",
             "publicpage.PageMaker",
             "security.SecurityFilter$Settled",
             "security.signin.SignInDelay");

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.jobs;
 
+import com.jitrace.app.goods.code.HiddenCodeSearchJob;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.importing.ImportJobs;
 import com.jitrace.app.organisation.job.Job;
@@ -35,6 +36,7 @@ public class JobsPage {
      * @param advice why it failed and what to do, or ""
      * @param file name of the file for download, or ""
      * @param imported id of the file that it imports, or ""
+     * @param item the item that it has found, or ""
      */
     public record Row(
             String id,
@@ -49,6 +51,7 @@ public class JobsPage {
             String file,
             String note,
             String imported,
+            String item,
             boolean cancellable) {
         public boolean isOpen() {
             return state.equals("waiting") || state.equals("running");
@@ -105,6 +108,7 @@ public class JobsPage {
                                 || job.kind().equals("movements")
                         ? job.parameters().optionalText(ImportJobs.FILE).orElse("")
                         : "",
+                job.kind().equals(HiddenCodeSearchJob.KIND) ? job.outcome() : "",
                 !job.isOver() && !stopping && Jobs.isCancellableBy(job, user.required()));
     }
 

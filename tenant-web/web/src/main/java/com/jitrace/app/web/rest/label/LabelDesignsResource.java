@@ -57,7 +57,10 @@ public class LabelDesignsResource {
 
             Optional<Integer> height,
             @Schema(description = "203 or 300") Optional<Integer> dpi,
+
+            @Schema(description = "QR_HIDDEN makes a second label, for under a cap or seal")
             Optional<Symbology> symbol,
+
             Optional<List<LabelDesign.LabelPart>> parts,
             Optional<String> english,
             Optional<String> chinese,

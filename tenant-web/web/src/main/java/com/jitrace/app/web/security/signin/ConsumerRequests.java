@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Recognises the requests of consumers and owners. Anybody may make them, so a session or key must not make them wait for the database. */
 public final class ConsumerRequests {
     private static final Pattern PAGE =
-            Pattern.compile("/|/(01|c|verify|static|media|proof|m|own|passport|report|voucher|legal|trust)(/.*)?");
+            Pattern.compile("/|/(01|c|h|verify|static|media|proof|m|own|passport|report|voucher|legal|trust)(/.*)?");
     private static final Pattern CALL =
             Pattern.compile("/api/v1/(items|certificates|cities|owner-messages|shelves)(/.*)?");
 

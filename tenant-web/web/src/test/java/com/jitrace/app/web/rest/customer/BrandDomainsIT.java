@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.BrandLook;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -130,6 +132,22 @@ class BrandDomainsIT {
         assertThat(List.of("/m/?lang=en", "/report" + path(OWN), "/passport" + path(OWN)))
                 .allSatisfy(
                         path -> assertThat(HostReply.get(NAME, path).text()).contains("Location: " + PLATFORM + path));
+    }
+
+    @Test
+    void aCapsLinkAndItsFormStayUnderIt() {
+        validate(BRAND, NAME).expect(200);
+        String form = "/h/" + OWN.code(0);
+        String hidden = TestCodes.of(OWN.ref()).hidden(new Code(OWN.code(0))).reveal();
+
+        assertThat(HostReply.get(NAME, form + hidden).text()).containsPattern("Location: \\S*/c/" + OWN.code(0) + "\r");
+        assertThat(HostReply.send("POST", NAME, form, "Origin: https://" + NAME).status())
+                .isEqualTo(200);
+        assertThat(HostReply.send("POST", NAME, form, "Origin: https://other.example")
+                        .status())
+                .isEqualTo(403);
+        assertThat(HostReply.send("POST", NAME, "/h/" + FOREIGN.code(0)).status())
+                .isEqualTo(404);
     }
 
     @Test

@@ -1,0 +1,41 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Lets a brand's staff find the item of a hidden code, such as a bottle whose outer code was scraped off. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class HiddenCodeSearchService {
+
+    /** Enough to tell searches apart in the list of jobs, and too few to help a guess. */
+    private static final int SHOWN_SYMBOLS = 2;
+
+    private final Jobs jobs;
+
+    @Inject
+    HiddenCodeSearchService(Jobs jobs) {
+
+        this.jobs = jobs;
+    }
+
+    /** Starts a {@link HiddenCodeSearchJob}; empty for a text that cannot be a hidden code. */
+    public Optional<Job> start(String typed) {
+        if (!CodeLookup.looksLikeHiddenCode(typed)) {
+            return Optional.empty();
+        }
+        String hiddenCode = CrockfordBase32.tidy(typed);
+        return Optional.of(jobs.start(new JobRequest(
+                HiddenCodeSearchJob.KIND,
+                "…" + hiddenCode.substring(hiddenCode.length() - SHOWN_SYMBOLS),
+                CanonicalJson.EMPTY.with(HiddenCodeSearchJob.DIGEST, HiddenCodeSearchJob.digest(hiddenCode)),
+                1)));
+    }
+}
