@@ -7,10 +7,18 @@
 !{var inside = page.detailsSection().inside();}
 @template.branded(page = page, parts = parts, legal = legal, title = page.label(), content = @`
 <main class="wide">
-  @if(scanned)
-    @template.scanned(page)
+  !{var leads = page.sealSection().opens() && !page.warns();}
+  @if(scanned && leads)
+    @template.scanned(page, parts)
   @endif
   @template.verdict(page)
+  @if(scanned && !leads)
+    @template.scanned(page, parts)
+  @elseif(!scanned && page.sealSection().invitesTyping())
+    <section class="card actions">
+      <p><a href="${page.sealSection().address()}" data-testid="to-opened">${text.say("voucher.opened")}</a></p>
+    </section>
+  @endif
   @template.owning(page, parts)
   @if(page.isKnown())
     @template.product(page)

@@ -18,7 +18,7 @@
         <div class="voucher" data-testid="voucher-offer">
           <h3 dir="auto">${offer.title(text)}</h3>
           @if(offer.collected())<p>${text.say("voucher.collected")}</p>@endif
-          <a class="button own" href="${product.voucherAddress()}"
+          <a class="button own" href="${page.sealSection().address()}"
               data-testid="to-voucher">${text.say(offer.collected() ? "voucher.again" : "voucher.get")}</a>
         </div>
       @endfor

@@ -1,8 +1,9 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
-!{var text = page.text();}
-@for(var offer : page.productSection().offer())
-<form class="card" method="post" action="${page.productSection().voucherAddress()}" data-testid="scanned">
-  <h2 dir="auto">${offer.title(text)}</h2>
-  <button class="button own" data-testid="use-hidden">${text.say(offer.collected() ? "voucher.again" : "voucher.get")}</button>
-</form>
-@endfor
+@param com.jitrace.app.web.template.PageParts parts
+!{var offers = page.productSection().offer();}
+@if(page.sealSection().opens() || !offers.isEmpty())
+  <section class="card" data-testid="scanned">
+    <h2 dir="auto">${offers.isEmpty() ? page.title() : offers.getFirst().title(page.text())}</h2>
+    @template.hidden(page = page, parts = parts, typed = false)
+  </section>
+@endif

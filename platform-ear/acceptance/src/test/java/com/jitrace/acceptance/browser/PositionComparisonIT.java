@@ -26,13 +26,13 @@ class PositionComparisonIT {
             "Mozilla/5.0 (Linux; Android 14; V2309A; wv) AppleWebKit/537.36 (KHTML, like Gecko) Version/4.0 Chrome/116.0.0.0"
                     + " Mobile Safari/537.36 XWEB/1160117 MicroMessenger/8.0.49.2600 WeChat/arm64 NetType/WIFI Language/zh_CN";
     private static final Geolocation SHENZHEN = new Geolocation(22.5430961, 114.0578653);
-    private static final Geolocation SHANTOU = new Geolocation(23.3540912, 116.6819723);
+    static final Geolocation SHANTOU = new Geolocation(23.3540912, 116.6819723);
     private static final Geolocation HAMBURG = new Geolocation(53.5510917, 9.9936826);
 
     /** Also finds Shenzhen's position if it is rounded to one decimal. */
     private static final Pattern COORDINATE = Pattern.compile("(?<![0-9.])(22\\.5|114\\.[01])|225430|1140578");
 
-    private static final String SILENT =
+    static final String SILENT =
             "navigator.geolocation.getCurrentPosition = found => (window.answerLate = found);";
     private static final int PAGE_BYTES_MAX = 14 * 1024;
     private static final double SHOWN_WITHIN_MILLIS = 60_000;
@@ -47,7 +47,7 @@ class PositionComparisonIT {
         bottles = ShantouBottles.ship(site);
     }
 
-    private static Browser.NewContextOptions weChat() {
+    static Browser.NewContextOptions weChat() {
         return new Browser.NewContextOptions()
                 .setViewportSize(390, 750)
                 .setDeviceScaleFactor(2)
@@ -67,7 +67,7 @@ class PositionComparisonIT {
         return page;
     }
 
-    private static void says(Page page, String part, String words) {
+    static void says(Page page, String part, String words) {
         assertThat(page.getByTestId(part))
                 .containsText(words, new LocatorAssertions.ContainsTextOptions().setTimeout(SHOWN_WITHIN_MILLIS));
     }
@@ -122,7 +122,7 @@ class PositionComparisonIT {
     }
 
     /** The styles are part of the HTML. */
-    private static int weigh(Page page) {
+    static int weigh(Page page) {
         int bytes = Visitor.gzipped(page.request().get(page.url()).text());
         Assertions.assertThat(bytes).as(page.url()).isLessThanOrEqualTo(PAGE_BYTES_MAX);
         Assertions.assertThat(Accessibility.violations(page)).as(page.url()).isEmpty();

@@ -1,5 +1,7 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.organisation.tenancy.Databases;
+
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,11 +20,13 @@ public class RaisingAlerts {
     private static final Duration FADED_AFTER = Duration.ofDays(60);
     private static final int ENDED_AT_ONCE_MAX = 500;
 
-    private final Events events;
+    private final Databases databases;
+private final Events events;
     private final Clock clock;
 
     @Inject
-    RaisingAlerts(Events events, Clock clock) {
+    RaisingAlerts(Databases databases, Events events, Clock clock) {
+this.databases = databases;
         this.events = events;
         this.clock = clock;
     }
@@ -50,7 +54,13 @@ public class RaisingAlerts {
         return Optional.of(alert);
     }
 
-    /** Closes the open alert of a subject, because its cause is gone. */
+    /** The same in the transaction that is open on this thread. */
+public Optional<Alert> raise(AlertFinding finding) { return raise(databases.currentSession(), finding); }
+
+/** Like {@link #end(Session, AlertKind, String)}, in the transaction that is open on this thread. */
+public void end(AlertKind kind, String subject) { end(databases.currentSession(), kind, subject); }
+
+/** Closes the open alert of a subject, because its cause is gone. */
     public void end(Session session, AlertKind kind, String subject) {
         Alerts alerts = new Alerts(session);
         alerts.latest(kind, subject).ifPresent(alert -> alerts.decide(alert.id(), Alert.ENDED, clock.millis()));

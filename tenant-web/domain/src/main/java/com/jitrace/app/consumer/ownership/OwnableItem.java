@@ -32,7 +32,10 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
         return name().toString();
     }
 
-    public long now() {
+    /** See {@link Verdict#seenIn}. */
+public OwnableItem seenIn(String browserSecret) { return new OwnableItem(verdict.seenIn(browserSecret), issued, checked, chain, brandParty); }
+
+public long now() {
         return verdict.record().checkedAt();
     }
 

@@ -13,7 +13,7 @@ public sealed interface Addition {
 
     /** A hidden code was typed that suggests a copy. */
     enum HiddenCode implements Addition {
-        /** It is right, but the item has an owner. */
+        /** It is right, but the item has an owner, or somebody else has opened it. */
         SECOND_CLAIM,
         WRONG;
 

@@ -10,6 +10,7 @@ import java.time.YearMonth;
  * @param epochDay days since 1970, UTC
  * @param guessedRegion ISO 3166-2 region from the address, or ""; it never enters the score
  * @param location the place in the region of the addition. Only that region is scored, so that two cities of a province make no item look copied.
+ * @param afterOpening whether somebody else had opened the item
  */
 public record Check(
         CheckedItem item,
@@ -17,7 +18,11 @@ public record Check(
         Addition addition,
         String guessedRegion,
         Source source,
-        CheckLocation location) {
+        CheckLocation location, boolean afterOpening) {
+
+public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source, CheckLocation location) {
+this(item, epochDay, addition, guessedRegion, source, location, false); }
+
 
     /** A check of which no more than the region is known. */
     public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source) {

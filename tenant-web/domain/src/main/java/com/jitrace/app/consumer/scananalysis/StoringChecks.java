@@ -80,12 +80,15 @@ public class StoringChecks {
         for (Check check : checks) {
             int sourceHash = check.source().hash(keys);
             history = history.plus(check, sourceHash, thresholds);
-            // a code that is copied, shown in public or on a tester says nothing about where its item is
-            rows.add(check, sourceHash, watched).ifPresent(sighted -> events.publish(session, sighted));
+            // a code that is copied, shown in public, on a tester or on an emptied package says nothing about where its item is
+            rows.add(check, sourceHash, watched && !check.afterOpening()).ifPresent(sighted -> events.publish(session, sighted));
+if (watched && check.afterOpening()) { events.publish(session, OpenedItemChecked.of(check)); }
         }
 
         Score score = history.score();
-        if (score.level() != Level.NONE && watched) {
+        // a check after the opening has an alert of its own
+boolean told = score.level() == Level.ALERT && checks.stream().anyMatch(Check::afterOpening);
+if (score.level() != Level.NONE && watched && !told) {
             int points = (int) Math.round(score.total());
             events.publish(
                     session,

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param person whether a person sees the answer: it is no link preview, prefetch, HEAD request, crawler or program
  * @param guessedRegion the ISO 3166-2 region that the address suggests, or ""
  * @param tapReceipt what the tap of an NFC tag was exchanged for, or ""
+ * @param browserSecret what a browser keeps once it has used a hidden code, or ""
  */
-public record Visit(String address, String userAgent, boolean person, String guessedRegion, String tapReceipt) {
+public record Visit(String address, String userAgent, boolean person, String guessedRegion, String tapReceipt, String browserSecret) {
     private static final int USER_AGENT_CHARACTERS_MAX = 500;
     private static final Pattern BROWSER = Pattern.compile("(Mozilla|Opera)/.*");
 
@@ -25,7 +26,7 @@ public record Visit(String address, String userAgent, boolean person, String gue
                     + "|embedly|vkshare|bitlybot|monitor|pingdom|mediapartners|google-|apis-google");
 
     public Visit(String address, String userAgent, boolean person) {
-        this(address, userAgent, person, "", "");
+        this(address, userAgent, person, "", "", "");
     }
 
     public Source source() {
@@ -33,12 +34,13 @@ public record Visit(String address, String userAgent, boolean person, String gue
     }
 
     public Visit withGuess(String region) {
-        return new Visit(address, userAgent, person, region, tapReceipt);
+        return new Visit(address, userAgent, person, region, tapReceipt, browserSecret);
     }
 
     public Visit withTap(String receipt) {
-        return new Visit(address, userAgent, person, guessedRegion, receipt);
-    }
+        return new Visit(address, userAgent, person, guessedRegion, receipt, browserSecret); }
+
+public Visit withBrowser(String secret) { return new Visit(address, userAgent, person, guessedRegion, tapReceipt, secret); }
 
     /** @param header looks up a request header; null when it was not sent */
     public static Visit of(String method, String address, UnaryOperator<@Nullable String> header) {

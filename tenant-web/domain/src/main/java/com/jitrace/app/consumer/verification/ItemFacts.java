@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.Seal;
+
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
@@ -43,8 +45,7 @@ record ItemFacts(
         boolean doubted,
         String builtInto,
         boolean supplied,
-        ItemLabel label,
-        Verdict.Record record) {
+        ItemLabel label, Verdict.Record record, Seal seal) {
     String status() {
         return state.status();
     }
@@ -112,6 +113,6 @@ record ItemFacts(
 
     Verdict.Standing standing() {
         return new Verdict.Standing(
-                status(), lot, history.checks(), history.regions().size(), history.firstCheck(), checksSinceSale());
+                status(), lot, history.checks(), history.regions().size(), history.firstCheck(), checksSinceSale(), seal);
     }
 }

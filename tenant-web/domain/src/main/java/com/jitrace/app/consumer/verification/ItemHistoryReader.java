@@ -1,5 +1,10 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingStep;
+
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.KnownChecks;
 import com.jitrace.app.geo.TimeZones;
@@ -120,7 +125,16 @@ class ItemHistoryReader {
                         step.day().toString(), step.city(), step.event().region()));
     }
 
-    Optional<Verdict.Recall> recall(
+    /** The row counts, because it is written at once. The chain stands in for one that a restore has lost. */
+Seal seal(Session session, IssuedItem item, List<Verdict.Step> journey) {
+return new Seal(true, new UnsealingRepository(session).find(item.ref(), item.index())
+ .map(UnsealingRepository.Row::inForce)
+ .orElseGet(() -> journey.reversed().stream().filter(step -> step.aboutSeal().isPresent()).findFirst()
+   .filter(step -> step.aboutSeal().get() == UnsealingStep.OPENED)
+   .map(step -> new Unsealing(step.event().blockTime(), step.day().toString(), step.area(), ""))));
+}
+
+Optional<Verdict.Recall> recall(
             Session session,
             IssuedItem item,
             Optional<Product> product,

@@ -65,7 +65,8 @@ public record Territories(
     ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark, Holder known) {
         String holder = holderOf(state);
         Optional<Verdict.Step> last = journey.stream()
-                .filter(step -> !step.event().region().isEmpty())
+                // where a buyer opened the item is no place of its channel, or diverted goods would fit there
+.filter(step -> !step.event().region().isEmpty() && step.aboutSeal().isEmpty())
                 .reduce((earlier, later) -> later);
         String region = last.map(step -> step.event().region()).orElse("");
         String place = last.flatMap(step -> Divisions.of(region, step.city())).orElse(region);

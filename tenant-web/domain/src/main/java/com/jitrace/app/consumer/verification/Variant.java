@@ -18,7 +18,9 @@ record Variant(String key, String colour) {
     static final Variant OTHER_REGION = new Variant("MISMATCH.other-region", "blue");
     static final Variant OTHER_MARKET = new Variant("MISMATCH", "blue");
     static final Variant BUILT_IN = new Variant("MISMATCH.built-in", "blue");
-    static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
+    static final Variant JUST_OPENED = new Variant("MISMATCH.opened", "blue");
+static final Variant OPENED_BY_OTHERS = new Variant("MISMATCH.opened-before", "amber");
+static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
     static final Variant TESTER = new Variant("REPEATED.tester", "blue");
     static final Variant EXPIRED = new Variant("MISMATCH.expired", "amber");
     static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
@@ -49,7 +51,17 @@ record Variant(String key, String colour) {
         return key.startsWith(State.REPEATED.name());
     }
 
-    private static Optional<Variant> ofChecks(Verdict verdict) {
+    boolean isAboutSeal() { return equals(JUST_OPENED) || equals(OPENED_BY_OTHERS); }
+
+/** Only a red history comes before the warning, but any doubt comes before the good news. */
+private static Variant opened(Verdict verdict) {
+Optional<Variant> checks = ofChecks(verdict);
+return verdict.isOpenedByOthers()
+ ? checks.filter(variant -> variant.colour().equals("red")).orElse(OPENED_BY_OTHERS)
+ : checks.or(() -> unusual(verdict)).orElse(JUST_OPENED);
+}
+
+private static Optional<Variant> ofChecks(Verdict verdict) {
         if (verdict.isSaid(VerdictRules.COPIED)) {
             return Optional.of(new Variant("REPEATED.copied", "red"));
         } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
@@ -94,7 +106,7 @@ record Variant(String key, String colour) {
             return red.orElse(new Variant("MISMATCH.missing", "amber"));
         } else if (verdict.isSaid(VerdictRules.EXPIRED)) {
             return red.orElse(EXPIRED);
-        } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
+        } else if (verdict.isSaid(VerdictRules.OPENED)) { return opened(verdict); } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
             return checks.or(() -> unusual(verdict)).orElse(BUILT_IN);
         }
         return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : OTHER_MARKET);
@@ -102,6 +114,7 @@ record Variant(String key, String colour) {
 
     /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static Variant sold(Verdict verdict) {
+if (verdict.isSaid(VerdictRules.OPENED) && ofSale(verdict).colour().equals("blue")) { return opened(verdict); }
         boolean justSold = !verdict.isSupplied()
                 && verdict.owner().isEmpty()
                 && !verdict.label().isExpired()

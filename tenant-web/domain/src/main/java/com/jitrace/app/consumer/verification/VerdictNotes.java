@@ -25,7 +25,8 @@ final class VerdictNotes {
                 .filter(tag -> !wording.variant().key().endsWith(tag.detail())
                         && !wording.colour().equals("red"))
                 .ifPresent(tag -> notes.add(wording.why(tag)));
-        if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
+        wording.opened().filter(any -> !wording.variant().isAboutSeal()).ifPresent(notes::add);
+if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
             notes.add(text.say("note.expired", wording.expiry()));
         }
         verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", text.day(last))));

@@ -96,8 +96,9 @@ public class Verifying {
     }
 
     private ProvableVerdict counted(ProvableVerdict answer, CheckLocation location, Visit visit) {
-        answer.checked().ifPresent(item -> counting.count(item, visit, location));
-        return answer;
+        Verdict verdict = answer.verdict().seenIn(visit.browserSecret());
+answer.checked().ifPresent(item -> counting.count(item, visit, location, verdict.isOpenedByOthers()));
+return new ProvableVerdict(verdict, answer.ground(), answer.checked());
     }
 
     /**

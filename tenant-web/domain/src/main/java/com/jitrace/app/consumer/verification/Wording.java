@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.UnsealingStep;
+
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -62,7 +64,7 @@ public final class Wording {
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
                 && !verdict.mayLackWarning()
-                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.BUILT_IN, Variant.SUPPLIED)
+                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.JUST_OPENED, Variant.BUILT_IN, Variant.SUPPLIED)
                         .contains(variant);
     }
 
@@ -118,8 +120,13 @@ public final class Wording {
 
     /** The first sentence. */
     public String headline() {
-        return text.say("verdict." + variant.key() + ".head", values());
-    }
+        return variant.isAboutSeal() ? opened().orElseThrow() : text.say("verdict." + variant.key() + ".head", values()); }
+
+/** When and where the item was opened, as a sentence. */
+public Optional<String> opened() {
+return verdict.unsealing().map(first -> first.openedOn().isEmpty() ? text.say("note.opened")
+ : text.say(first.area().isEmpty() ? "note.opened-on" : "note.opened-in", day(LocalDate.parse(first.openedOn())), place(first.area())));
+}
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
     public String recorded() {
@@ -132,7 +139,7 @@ public final class Wording {
     public String advice() {
         if (verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()) {
             return text.say("verdict.RECALLED.general.text", verdict.brand());
-        } else if (verdict.state() != State.SOLD) {
+        } else if (verdict.state() != State.SOLD || variant.isAboutSeal()) {
             return text.say("verdict." + variant.key().replace(".oneplace", "") + ".text", values());
         } else if (TagRules.warning(verdict).equals(Optional.of(variant))) {
             return recorded() + " " + text.say("verdict." + variant.key() + ".text", values());
@@ -154,6 +161,7 @@ public final class Wording {
     /** Further facts of a sale: who stated it, and how often the code was checked since, unless the headline says that. */
     public List<String> aboutTheSale() {
         List<String> facts = new ArrayList<>();
+if (verdict.state() == State.SOLD && variant.isAboutSeal()) { facts.add(recorded()); }
         backing().ifPresent(facts::add);
         if (facts.isEmpty() && verdict.state() == State.SOLD && verdict.isSoldByBuyersWord()) {
             facts.add(text.say("sale.unrecorded"));
@@ -256,15 +264,14 @@ public final class Wording {
 
     /** What happened at a step of the journey. */
     public String act(Verdict.Step step) {
-        return text.say(
-                isPurchase(step) ? "act.purchase" : "act." + step.event().act());
+        return text.say(isPurchase(step) ? "act.purchase" : "act." + step.aboutSeal().map(UnsealingStep::kind).orElse(step.event().act()));
     }
 
     /** Who stated a step. The brand only carries what an owner signs or says. */
     public String author(Verdict.Step step) {
         if (Owner.ACTS.contains(step.event().act()) || isPurchase(step)) {
             return text.say("journey.owner");
-        }
+        } else if (step.aboutSeal().equals(Optional.of(UnsealingStep.OPENED))) { return text.say("journey.consumer"); }
         return step.byBrand() ? verdict.brand() : text.say("journey.partner");
     }
 
@@ -274,7 +281,7 @@ public final class Wording {
 
     /** The answer as it is marked. A buyer expects a sale, or a part inside its product, so those get no cross. */
     public Verdict.Answer answer(Verdict.Reason reason) {
-        return List.of(VerdictRules.SOLD, VerdictRules.SUPPLIED, VerdictRules.CONSUMED)
+        return List.of(VerdictRules.SOLD, VerdictRules.SUPPLIED, VerdictRules.CONSUMED, VerdictRules.OPENED)
                                 .contains(reason.detail())
                         && colour().equals("blue")
                 ? Verdict.Answer.FITS
@@ -285,7 +292,7 @@ public final class Wording {
     public String why(Verdict.Reason reason) {
         if (isOfRestore(reason)) {
             return text.say("why." + reason.detail(), day(LocalDate.parse(reason.argument())));
-        }
+        } else if (reason.detail().equals(VerdictRules.OPENED)) { return opened().orElseThrow(); }
         return switch (reason.question()) {
             case ISSUED ->
                 text.say(

@@ -30,6 +30,9 @@ public class Product {
     @Column(insertable = false, updatable = false)
     private boolean showsParts;
 
+@Column(insertable = false, updatable = false)
+private boolean recordsUnsealing;
+
     @SuppressWarnings("NullAway.Init")
     protected Product() {}
 
@@ -106,7 +109,10 @@ public class Product {
         return createdAt;
     }
 
-    /** Whether the page of its items shows parts from its newest bill of material. */
+    /** Whether the first use of an item's hidden code records it as opened. */
+public boolean recordsUnsealing() { return recordsUnsealing; }
+
+/** Whether the page of its items shows parts from its newest bill of material. */
     public boolean showsParts() {
         return showsParts;
     }

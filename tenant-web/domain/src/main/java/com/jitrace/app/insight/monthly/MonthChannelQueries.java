@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.monthly;
 
+import com.jitrace.app.geo.Areas;
+import java.time.ZoneId;
+
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelQueries;
 import com.jitrace.app.channel.flow.PartnerRank;
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
-record MonthChannelQueries(Session session, YearMonth month) {
+record MonthChannelQueries(Session session, YearMonth month, ZoneId zone) {
 
     /** By the code of the place, and by party. */
     record ChannelSums(
@@ -30,9 +33,12 @@ record MonthChannelQueries(Session session, YearMonth month) {
                 new ChannelFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(MonthChecks.byRegion(session, month), channels.places());
-        regions.keySet().removeIf(place -> !Regions.known(place));
+        Map<String, Long> opened = new MonthUnsealingQueries(session, month, zone).byArea();
+opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
+regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(MonthChecks.byCity(session, month), channels.cities());
-        regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
+        opened.keySet().stream().filter(Divisions::known).forEach(city -> cities.merge(city, PlaceScans.ofSold(opened.getOrDefault(city, 0L)), PlaceScans::plus));
+regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
         return new ChannelSums(
                 regions,
                 cities,

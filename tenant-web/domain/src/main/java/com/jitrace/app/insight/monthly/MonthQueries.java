@@ -36,7 +36,8 @@ final class MonthQueries {
 
     private final Session session;
     private final YearMonth month;
-    private final List<Long> bounds;
+    private final ZoneId zone;
+private final List<Long> bounds;
     private final List<MovedItems> moved;
     private final Map<String, String> productsOfBatches;
     private final Map<String, String> destinations;
@@ -44,6 +45,7 @@ final class MonthQueries {
     MonthQueries(Session session, YearMonth month, ZoneId zone) {
         this.session = session;
         this.month = month;
+this.zone = zone;
         bounds = IntStream.rangeClosed(-SUPPLY_MONTHS, 1)
                 .mapToObj(offset -> start(month.plusMonths(offset), zone))
                 .toList();
@@ -82,7 +84,9 @@ final class MonthQueries {
         sums.alerts()
                 .openedByPartner()
                 .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
-        for (MovedItems one : moved) {
+        new MonthUnsealingQueries(session, month.minusMonths(monthsBack), zone).unsoldByPartner()
+ .forEach((party, opened) -> sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
+for (MovedItems one : moved) {
             if (one.period() <= period && one.period() > period - SUPPLY_MONTHS) {
                 addSupply(sums, one);
             }

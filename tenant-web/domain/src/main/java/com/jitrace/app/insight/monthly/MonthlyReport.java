@@ -54,7 +54,7 @@ public record MonthlyReport(
         }
     }
 
-    /** Items shipped to a partner, items that it sold, and new cases that name it. */
+    /** Items shipped to a partner, its items that were sold or opened, and new cases that name it. */
     public record PartnerTrade(long shipped, long sold, long cases) {
         static final PartnerTrade NONE = new PartnerTrade(0, 0, 0);
 
@@ -79,13 +79,18 @@ public record MonthlyReport(
     /**
      * @param items the different items that were checked
      * @param outside the unsold items that were checked here, outside their partner's territory
-     */
-    public record PlaceScans(long checks, long items, long outside) {
+ * @param sold the items that were opened here
+ */
+public record PlaceScans(long checks, long items, long outside, long sold) {
 
         static final PlaceScans NONE = new PlaceScans(0, 0, 0);
 
-        PlaceScans plus(PlaceScans more) {
-            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside);
+        public PlaceScans(long checks, long items, long outside) { this(checks, items, outside, 0); }
+
+static PlaceScans ofSold(long sold) { return new PlaceScans(0, 0, 0, sold); }
+
+PlaceScans plus(PlaceScans more) {
+            return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside, sold + more.sold);
         }
     }
 

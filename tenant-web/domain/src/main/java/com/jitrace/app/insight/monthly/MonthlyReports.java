@@ -107,8 +107,8 @@ class MonthlyReports {
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
                     cases(now.alerts(), before.alerts(), text),
                     channels(
-                            new MonthChannelQueries(session, month).sums(text.language()),
-                            new MonthChannelQueries(session, month.minusMonths(1)).sums(text.language()),
+                            new MonthChannelQueries(session, month, zone).sums(text.language()),
+                            new MonthChannelQueries(session, month.minusMonths(1), zone).sums(text.language()),
                             partnerNames,
                             text));
         });

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.Seal;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
@@ -175,7 +177,7 @@ class SimulatedCityQuarterIT {
                 "",
                 false,
                 ItemLabel.NONE,
-                new Verdict.Record(1, now, now, List.of()));
+                new Verdict.Record(1, now, now, List.of()), Seal.UNWATCHED);
     }
 
     /** Those that have become medium or strong since the last call, also if they are weak again. */

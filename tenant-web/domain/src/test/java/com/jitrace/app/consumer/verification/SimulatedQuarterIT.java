@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.Seal;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
@@ -220,7 +222,7 @@ class SimulatedQuarterIT {
                 "Gift set",
                 false,
                 ItemLabel.NONE,
-                new Verdict.Record(1, now, now, List.of()));
+                new Verdict.Record(1, now, now, List.of()), Seal.UNWATCHED);
     }
 
     private static Verdict.Step step(String act, String region) {

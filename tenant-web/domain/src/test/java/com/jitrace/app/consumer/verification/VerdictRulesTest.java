@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.unsealing.Seal;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Cause;
@@ -333,7 +335,7 @@ class VerdictRulesTest {
                 "Gift set",
                 false,
                 ItemLabel.NONE,
-                record);
+                record, Seal.UNWATCHED);
         return VerdictRules.of(facts, CheckLocation.named(region));
     }
 

@@ -1,61 +1,80 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.campaign.VoucherService;
-import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.security.address.ClientAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
+import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.inject.Inject;
 import java.util.Optional;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.consumer.scananalysis.Visit;
 
 /** Takes a hidden code that was typed or scanned, and limits wrong ones. */
 @ApplicationScoped
 public class HiddenCodeForm {
 
     private static final int TYPED_CHARACTERS_MAX = 100;
+    private static final String UNKNOWN_CITY = "place.not-found";
 
     /**
      * What became of the form.
      *
      * @param voucher or ""
      * @param refusal the key of its text, or ""
+     * @param typed the hidden code, if it was typed and only the city is to be corrected; else ""
      */
-    public record Attempt(int status, String voucher, String refusal) {
-        static final Attempt NONE = new Attempt(200, "", "");
+    public record Attempt(int status, String voucher, String refusal, String typed) {
+        static final Attempt NONE = new Attempt(200, "", "", "");
+
+        /** The code was right, and the item's page says the rest. */
+        static final Attempt DONE = new Attempt(303, "", "", "");
+
+        static Attempt refused(int status, String refusal) { return new Attempt(status, "", refusal, ""); }
+
+        /** Whether the form must ask for the 13 characters, although the browser may have scanned some. */
+        public boolean doubtsScan() { return !typed.isEmpty() || !(refusal.isEmpty() || refusal.equals(UNKNOWN_CITY)); }
     }
 
-    private final VoucherService vouchers;
+    private final HiddenCodeService hiddenCodes;
     private final HiddenCodeLimiter limiter;
 
     @Inject
-    HiddenCodeForm(VoucherService vouchers, HiddenCodeLimiter limiter) {
-        this.vouchers = vouchers;
+    HiddenCodeForm(HiddenCodeService hiddenCodes, HiddenCodeLimiter limiter) {
+        this.hiddenCodes = hiddenCodes;
         this.limiter = limiter;
     }
 
-    Attempt submit(OwnableItem item, HttpServletRequest request) {
-        String from = ClientAddress.of(request);
-        if (limiter.ask(from, item.id(), "") != CodeGuessLimiter.Price.FREE) {
-            return new Attempt(429, "", "voucher.wait");
+    void noteScan(OwnableItem item, HiddenCodeLink link, Visit visit) {
+        hiddenCodes.noteScan(item, link.hiddenCode().reveal(), visit);
+    }
+
+    Attempt submit(OwnableItem item, PageRequest asked, Visit visit, HttpServletRequest request) {
+        if (limiter.ask(visit.address(), item.id(), "") != CodeGuessLimiter.Price.FREE) {
+            return Attempt.refused(429, "voucher.wait");
         }
-        Optional<String> hiddenCode = Optional.ofNullable(request.getParameter("inner"))
-                .map(typed -> typed.length() <= TYPED_CHARACTERS_MAX ? typed : "")
-                .or(() -> HiddenCodeCookies.scanned(request, item.verdict().code())
-                        .map(SecretText::reveal));
+        Optional<String> typed = Optional.ofNullable(request.getParameter("inner")).map(text -> text.length() <= TYPED_CHARACTERS_MAX ? text : "");
+        Optional<String> hiddenCode = typed.or(() -> HiddenCodeCookies.scanned(request, item.verdict().code()).map(SecretText::reveal));
+        Optional<CheckLocation> location = asked.city().isPresent()
+                ? new TypedCity(asked.city().get()).area().map(CheckLocation::named)
+                : Optional.of(asked.location());
         if (hiddenCode.isEmpty()) {
             // the scan is too long ago, so the form asks for the characters
             return Attempt.NONE;
+        } else if (location.isEmpty()) {
+            return new Attempt(422, "", UNKNOWN_CITY, typed.orElse(""));
         }
-        return switch (vouchers.give(item, hiddenCode.get(), ItemServlet.visit(request))) {
-            case VoucherService.Given given -> new Attempt(200, given.voucher(), "");
-            case VoucherService.NotGiven not -> {
-                if (not == VoucherService.NotGiven.WRONG_CODE) {
-                    limiter.wrong(from, item.id());
-                }
-                yield new Attempt(422, "", not.textKey());
+        return switch (hiddenCodes.use(item, hiddenCode.get(), location.get(), visit)) {
+            case HiddenCodeService.Accepted accepted -> accepted.voucher()
+                    .map(voucher -> new Attempt(200, voucher, "", ""))
+                    .orElse(item.verdict().standing().seal().watched() ? Attempt.DONE : Attempt.refused(422, "voucher.none"));
+            case HiddenCodeService.Refused.MISTYPED -> Attempt.refused(422, "m.refused.MISTYPED");
+            case HiddenCodeService.Refused.WRONG_CODE -> {
+                limiter.wrong(visit.address(), item.id());
+                yield Attempt.refused(422, "m.refused.HIDDEN_CODE");
             }
         };
     }

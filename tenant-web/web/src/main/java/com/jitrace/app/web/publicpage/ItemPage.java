@@ -88,7 +88,7 @@ public final class ItemPage {
     }
 
     public ProductSection productSection() {
-        return new ProductSection(wording, brand, asked);
+        return new ProductSection(wording, brand);
     }
 
     /** The address of the electronic label of its vintage or lot, or "". */
@@ -251,7 +251,9 @@ public final class ItemPage {
         return new VerdictCard(wording, asked);
     }
 
-    public OwnerLinks owning() {
+    public SealSection sealSection() { return new SealSection(wording, brand.hasHiddenCode(), asked); }
+
+public OwnerLinks owning() {
         return new OwnerLinks(verdict, wording, brand.hasHiddenCode());
     }
 

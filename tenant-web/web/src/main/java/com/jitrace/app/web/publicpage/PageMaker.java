@@ -65,10 +65,12 @@ class PageMaker {
                 sample.brand().isEmpty() ? BrandContent.NONE : content);
     }
 
-    /** The page on which an item's buyer gets its voucher. */
+    private static boolean isScanned(ItemPage page, HttpServletRequest request) { return HiddenCodeCookies.scanned(request, page.code()).isPresent(); }
+
+/** The page on which an item's buyer uses its hidden code. */
     void answer(ItemPage page, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt), request, response);
+        templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt, "scanned", isScanned(page, request)), request, response);
     }
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -79,7 +81,7 @@ class PageMaker {
                         "page",
                         page,
                         "scanned",
-                        HiddenCodeCookies.scanned(request, page.code()).isPresent()),
+                        isScanned(page, request)),
                 request,
                 response);
     }

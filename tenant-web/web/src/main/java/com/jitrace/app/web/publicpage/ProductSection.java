@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class ProductSection {
     private final Wording wording;
     private final BrandContent brand;
-    private final PageRequest asked;
+    
 
-    ProductSection(Wording wording, BrandContent brand, PageRequest asked) {
+    ProductSection(Wording wording, BrandContent brand) {
         this.wording = wording;
         this.brand = brand;
-        this.asked = asked;
+        
     }
 
     public BrandLook look() {
@@ -63,9 +63,7 @@ public final class ProductSection {
         return brand.offer().filter(any -> wording.isGoodNews()).stream().toList();
     }
 
-    public String voucherAddress() {
-        return HiddenCodeLink.PATH + wording.verdict().code() + "?" + asked.kept();
-    }
+    
 
     /** None or one. */
     public List<Media> video() {

@@ -1,0 +1,69 @@
+package com.jitrace.app.consumer.hiddencode;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.consumer.ownership.ClaimingItems;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.consumer.ownership.CountingHiddenCodes;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.campaign.VoucherService;
+
+/** Takes the hidden code that a buyer has scanned or typed. The caller limits wrong attempts. */
+@ApplicationScoped
+public class HiddenCodeService {
+
+    public sealed interface Outcome {}
+
+    /** The code is right. The voucher never depends on the place, or people would lie about it. */
+    public record Accepted(Optional<String> voucher) implements Outcome {}
+
+    public enum Refused implements Outcome {
+        MISTYPED,
+        WRONG_CODE
+    }
+
+    private final ClaimingItems claiming;
+    private final CountingHiddenCodes counting;
+    private final UnsealingService unsealing;
+    private final VoucherService vouchers;
+
+    @Inject
+    HiddenCodeService(ClaimingItems claiming, CountingHiddenCodes counting, UnsealingService unsealing, VoucherService vouchers) {
+        this.claiming = claiming;
+        this.counting = counting;
+        this.unsealing = unsealing;
+        this.vouchers = vouchers;
+    }
+
+    /** The buyer has pressed the button. An item that others opened has a warning, and so no voucher. */
+    public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, Visit visit) {
+        OwnableItem item = found.seenIn(visit.browserSecret());
+        if (!CodeLookup.looksLikeHiddenCode(hiddenCode)) {
+            return Refused.MISTYPED;
+        } else if (!isRight(item, hiddenCode)) {
+            counting.count(item, hiddenCode, "", visit);
+            return Refused.WRONG_CODE;
+        }
+        if (item.verdict().standing().seal().watched()) {
+            claiming.noteIfUnreleased(item, hiddenCode);
+            unsealing.record(item, location, visit);
+        }
+        return new Accepted(vouchers.give(item));
+    }
+
+    /** A link was only fetched, so nothing is opened. A stranger who reads the warning presses no button, so the scan itself is counted. */
+    public void noteScan(OwnableItem found, String hiddenCode, Visit visit) {
+        OwnableItem item = found.seenIn(visit.browserSecret());
+        if (item.verdict().isOpenedByOthers() && isRight(item, hiddenCode)) {
+            unsealing.countIfUsedAgain(item, visit);
+        }
+    }
+
+    private boolean isRight(OwnableItem item, String hiddenCode) {
+        return claiming.checkHiddenCode(item, hiddenCode) instanceof OwnerAnswer.Granted;
+    }
+}

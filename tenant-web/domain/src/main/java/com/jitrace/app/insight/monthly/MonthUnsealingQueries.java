@@ -1,0 +1,33 @@
+package com.jitrace.app.insight.monthly;
+
+import java.util.BitSet;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.Map;
+import com.jitrace.app.sync.release.SaleQueries;
+import org.hibernate.Session;
+import java.util.stream.Stream;
+import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import java.time.YearMonth;
+import java.time.ZoneId;
+
+/** Counts the items that were opened in a month as sold, in the caller's transaction on the brand's database. */
+record MonthUnsealingQueries(Session session, YearMonth month, ZoneId zone) {
+
+    /** By the code of the city, or of the region if no city is known. */
+    Map<String, Long> byArea() {
+        return opened().collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::area, Collectors.counting()));
+    }
+
+    /** By party, without the items that are counted by their recorded sale. */
+    Map<String, Long> unsoldByPartner() {
+        Map<String, BitSet> sold = new HashMap<>();
+        return opened().filter(item -> !item.partner().isEmpty())
+                .filter(item -> !sold.computeIfAbsent(item.ref(), new SaleQueries(session)::recordedIn).get(item.itemIndex()))
+                .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::partner, Collectors.counting()));
+    }
+
+    private Stream<UnsealingRepository.OpenedItem> opened() {
+        return new UnsealingRepository(session).openedBetween(MonthQueries.start(month, zone), MonthQueries.start(month.plusMonths(1), zone)).stream();
+    }
+}

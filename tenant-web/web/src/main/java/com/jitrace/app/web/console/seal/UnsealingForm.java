@@ -1,0 +1,60 @@
+package com.jitrace.app.web.console.seal;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.web.console.layout.Here;
+import jakarta.inject.Inject;
+import com.jitrace.app.text.ItemNumbers;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.jitrace.app.channel.casework.ReadingCodeChecks;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.consumer.verification.Wording;
+
+/** Tells a brand when and where the item of {@code ?code=} was opened, and withdraws that record. */
+@Named
+@RequestScoped
+public class UnsealingForm {
+
+    private final SealService seals;
+    private final ReadingCodeChecks codes;
+    private final CurrentUser user;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable String sentence;
+
+    @Inject
+    UnsealingForm(SealService seals, ReadingCodeChecks codes, CurrentUser user, Here here, Shell shell) {
+        this.seals = seals;
+        this.codes = codes;
+        this.user = user;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    /** "" unless it is an opened item of the user's brand. */
+    public String sentence() {
+        if (sentence == null) {
+            sentence = item().flatMap(item -> seals.findOpened(item.ref(), item.first()))
+                    .flatMap(verdict -> new Wording(verdict, shell.text()).opened()).orElse("");
+        }
+        return sentence;
+    }
+
+    public boolean isChangeable() { return user.required().has(Role.BRAND_ADMIN); }
+
+    public @Nullable String withdraw() {
+        return item().filter(item -> seals.withdraw(item.ref(), item.first())).isPresent()
+                ? shell.go("item?code=" + here.encoded(here.text("code")), "seal.withdrawn")
+                : shell.refuse(shell.say("seal.not-opened"));
+    }
+
+    private Optional<ItemNumbers> item() {
+        return isChangeable() || user.required().has(Role.BRAND_USER)
+                ? codes.find(here.text("code")).map(ReadingCodeChecks.CodeChecks::item)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The parts of a product's and an item's page that concern "opened".
+ */
+@NullMarked
+package com.jitrace.app.web.console.seal;
+
+import org.jspecify.annotations.NullMarked;
