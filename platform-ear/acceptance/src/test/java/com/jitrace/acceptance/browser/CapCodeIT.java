@@ -1,10 +1,5 @@
 package com.jitrace.acceptance.browser;
 
-import java.net.http.HttpRequest;
-import com.jitrace.app.goods.serial.Makers;
-import java.net.URI;
-import java.time.ZoneOffset;
-
 import static com.jitrace.acceptance.browser.PositionComparisonIT.says;
 import static com.jitrace.acceptance.browser.PositionComparisonIT.weChat;
 import static com.jitrace.acceptance.browser.PositionComparisonIT.weigh;
@@ -15,7 +10,10 @@ import com.jitrace.acceptance.Screenshots;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.Assertions;
@@ -37,12 +35,24 @@ class CapCodeIT {
     static void letCapsMeanOpened() throws IOException {
         bottles = ShantouBottles.ship(site);
         OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
-        String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(1)).get("id").getAsString();
-        String campaign = brand.post("/api/v1/campaigns", "{\"title\":\"开盖有礼\",\"terms\":\"每瓶限领一张\",\"until\":\"%s\"}".formatted(LocalDate.now(ZoneOffset.UTC).plusDays(9)))
-                .getAsJsonArray("ids").get(0).getAsString();
-        Assertions.assertThat(site.send(HttpRequest.newBuilder(URI.create(site.url() + "/api/v1/campaigns/" + campaign + "/vouchers"))
- .header("Authorization", "Bearer " + site.apiKey("brand-admin")).header("Content-Type", "text/csv")
- .POST(HttpRequest.BodyPublishers.ofString("voucher\nCAP-1\nCAP-2\nCAP-3\nCAP-4\nCAP-5"))).statusCode()).isEqualTo(200);
+        String product = Makers.row(brand.get("/api/v1/products"), "gtin", "0" + site.gtin(1))
+                .get("id")
+                .getAsString();
+        String campaign = brand.post(
+                        "/api/v1/campaigns",
+                        "{\"title\":\"开盖有礼\",\"terms\":\"每瓶限领一张\",\"until\":\"%s\"}"
+                                .formatted(LocalDate.now(ZoneOffset.UTC).plusDays(9)))
+                .getAsJsonArray("ids")
+                .get(0)
+                .getAsString();
+        Assertions.assertThat(site.send(HttpRequest.newBuilder(
+                                        URI.create(site.url() + "/api/v1/campaigns/" + campaign + "/vouchers"))
+                                .header("Authorization", "Bearer " + site.apiKey("brand-admin"))
+                                .header("Content-Type", "text/csv")
+                                .POST(HttpRequest.BodyPublishers.ofString(
+                                        "voucher\nCAP-1\nCAP-2\nCAP-3\nCAP-4\nCAP-5")))
+                        .statusCode())
+                .isEqualTo(200);
         try (Desk desk = Desk.signIn(site, "brand-admin")) {
             desk.page().navigate(site.url() + "/console/product.xhtml?lang=zh-CN&id=" + product);
             desk.click("opens-seal").shown("cap-1-setting").click("seal-on");
@@ -60,7 +70,9 @@ class CapCodeIT {
     void oneTapRecordsTheCityAndGivesTheVoucherAndOnlyTheScanHasTheHiddenCode() throws IOException {
         SealedLabel bottle = bottles.next();
         List<String> addresses = new ArrayList<>();
-        try (BrowserContext context = site.newContext(site.browser(), weChat().setGeolocation(PositionComparisonIT.SHANTOU).setPermissions(List.of("geolocation")))) {
+        try (BrowserContext context = site.newContext(
+                site.browser(),
+                weChat().setGeolocation(PositionComparisonIT.SHANTOU).setPermissions(List.of("geolocation")))) {
             context.onRequest(request -> addresses.add(request.url() + " " + request.headerValue("referer")));
             Page page = scanCap(context, bottle);
             assertThat(page).hasURL(site.url() + "/c/" + bottle.code());
@@ -82,13 +94,20 @@ class CapCodeIT {
             weigh(page);
             Screenshots.ofWindow(page, "cap-4-opened");
             page.getByTestId("check-open").tap();
-            Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result")).isEqualTo("ok");
+            Assertions.assertThat(page.locator("#check-result[data-result]").getAttribute("data-result"))
+                    .isEqualTo("ok");
         }
-        Assertions.assertThat(addresses).filteredOn(address -> address.contains(bottle.hidden())).hasSize(1);
+        Assertions.assertThat(addresses)
+                .filteredOn(address -> address.contains(bottle.hidden()))
+                .hasSize(1);
         staffFindTheBottleAndWithdrawTheRecord(bottle);
         Search files = Search.in(site.started().home(), "CAP-1", bottle.hidden());
-        Assertions.assertThat(files.found("CAP-1")).as("the search finds what is there").isPositive();
-        Assertions.assertThat(files.found(bottle.hidden())).as("in databases, chain and logs").isZero();
+        Assertions.assertThat(files.found("CAP-1"))
+                .as("the search finds what is there")
+                .isPositive();
+        Assertions.assertThat(files.found(bottle.hidden()))
+                .as("in databases, chain and logs")
+                .isZero();
     }
 
     private static void staffFindTheBottleAndWithdrawTheRecord(SealedLabel bottle) {
@@ -96,11 +115,19 @@ class CapCodeIT {
             desk.page().navigate(site.url() + "/console/search.xhtml?lang=zh-CN&q=" + bottle.hidden());
             desk.shown("cap-5-search").click("find-hidden").click("job-item");
             says(desk.page(), "item-opened", "在广东省汕头市开封");
-            desk.shown("cap-6-item").click("opens-unopened").click("withdraw-opened").isTold("不再视为已开封");
+            desk.shown("cap-6-item")
+                    .click("opens-unopened")
+                    .click("withdraw-opened")
+                    .isTold("不再视为已开封");
             assertThat(desk.page().getByTestId("item-opened")).hasCount(0);
 
             desk.page().navigate(site.url() + "/console/designs.xhtml");
-            desk.fill("name", "瓶盖").choose("stock", "ROLL").fill("width", "18").fill("height", "20").choose("symbol", "QR_HIDDEN").click("save");
+            desk.fill("name", "瓶盖")
+                    .choose("stock", "ROLL")
+                    .fill("width", "18")
+                    .fill("height", "20")
+                    .choose("symbol", "QR_HIDDEN")
+                    .click("save");
             assertThat(desk.page().getByTestId("preview-warning").first()).containsText("一一配对");
             desk.shown("cap-7-design");
         }

@@ -32,8 +32,7 @@ class PositionComparisonIT {
     /** Also finds Shenzhen's position if it is rounded to one decimal. */
     private static final Pattern COORDINATE = Pattern.compile("(?<![0-9.])(22\\.5|114\\.[01])|225430|1140578");
 
-    static final String SILENT =
-            "navigator.geolocation.getCurrentPosition = found => (window.answerLate = found);";
+    static final String SILENT = "navigator.geolocation.getCurrentPosition = found => (window.answerLate = found);";
     private static final int PAGE_BYTES_MAX = 14 * 1024;
     private static final double SHOWN_WITHIN_MILLIS = 60_000;
 

@@ -1,12 +1,11 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
+import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
@@ -59,7 +58,9 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
     static final List<String> NAMES = Stream.of(
                     LISTED,
-                    Campaign.EXPORTED_TABLES, UnsealingRepository.EXPORTED_TABLES, UnsealingCheckRepository.EXPORTED_TABLES,
+                    Campaign.EXPORTED_TABLES,
+                    UnsealingRepository.EXPORTED_TABLES,
+                    UnsealingCheckRepository.EXPORTED_TABLES,
                     FirstLabel.EXPORTED_TABLES,
                     MonthlyReport.EXPORTED_TABLES,
                     BrandPhrases.EXPORTED_TABLES,
@@ -83,7 +84,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
 
     private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
             "wrapped_key",
-            "token_hash", "browser_hash",
+            "token_hash",
+            "browser_hash",
             "signed_batch",
             "commit_key",
             "source_hash",

@@ -107,11 +107,15 @@ public record AlertFinding(
     }
 
     /** The subject of an item that strangers check after it was opened. */
-public static String subjectOfOpened(String ref, int index) { return ref + "/" + index + " opened"; }
+    public static String subjectOfOpened(String ref, int index) {
+        return ref + "/" + index + " opened";
+    }
 
-boolean isOfOpenedItem() { return kind == AlertKind.CHECKS_AFTER_SALE && subject.equals(subjectOfOpened(goods.ref(), goods.index())); }
+    boolean isOfOpenedItem() {
+        return kind == AlertKind.CHECKS_AFTER_SALE && subject.equals(subjectOfOpened(goods.ref(), goods.index()));
+    }
 
-/** The city or region, if that is its subject. */
+    /** The city or region, if that is its subject. */
     public Optional<String> destination() {
         String start = subjectOfRoute(partner, "");
         return kind == AlertKind.DIVERSION && subject.startsWith(start)

@@ -95,6 +95,7 @@ public record AlertWording(Alert alert, Texts text) {
     }
 
     private String key(String part) {
-        return "alert." + (alert.finding().isOfOpenedItem() ? "opened" : alert.finding().kind()) + "." + part;
+        return "alert."
+                + (alert.finding().isOfOpenedItem() ? "opened" : alert.finding().kind()) + "." + part;
     }
 }

@@ -1,8 +1,7 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.organisation.tenancy.Databases;
-
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,12 +20,12 @@ public class RaisingAlerts {
     private static final int ENDED_AT_ONCE_MAX = 500;
 
     private final Databases databases;
-private final Events events;
+    private final Events events;
     private final Clock clock;
 
     @Inject
     RaisingAlerts(Databases databases, Events events, Clock clock) {
-this.databases = databases;
+        this.databases = databases;
         this.events = events;
         this.clock = clock;
     }
@@ -55,12 +54,16 @@ this.databases = databases;
     }
 
     /** The same in the transaction that is open on this thread. */
-public Optional<Alert> raise(AlertFinding finding) { return raise(databases.currentSession(), finding); }
+    public Optional<Alert> raise(AlertFinding finding) {
+        return raise(databases.currentSession(), finding);
+    }
 
-/** Like {@link #end(Session, AlertKind, String)}, in the transaction that is open on this thread. */
-public void end(AlertKind kind, String subject) { end(databases.currentSession(), kind, subject); }
+    /** Like {@link #end(Session, AlertKind, String)}, in the transaction that is open on this thread. */
+    public void end(AlertKind kind, String subject) {
+        end(databases.currentSession(), kind, subject);
+    }
 
-/** Closes the open alert of a subject, because its cause is gone. */
+    /** Closes the open alert of a subject, because its cause is gone. */
     public void end(Session session, AlertKind kind, String subject) {
         Alerts alerts = new Alerts(session);
         alerts.latest(kind, subject).ifPresent(alert -> alerts.decide(alert.id(), Alert.ENDED, clock.millis()));

@@ -1,29 +1,28 @@
 package com.jitrace.app.channel.detection;
 
+import com.google.zxing.Result;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.geo.Areas;
-import java.util.ArrayList;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import jakarta.inject.Inject;
-import java.util.List;
-import com.jitrace.app.consumer.scananalysis.OpenedItemChecked;
-import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.google.zxing.Result;
-import java.util.Set;
-import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.consumer.scananalysis.OpenedItemChecked;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository.LaterCheck;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
-
-import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository.LaterCheck;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.event.Subscriber;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Alerts a brand when strangers check an item that was opened, because it may have been refilled. Release 0.4 cannot read a new kind of alert, so it is
@@ -40,7 +39,11 @@ class RefillListener implements Subscriber {
     private final RaisingAlerts raising;
 
     @Inject
-    RefillListener(Databases databases, UnsealingRepository unsealings, UnsealingCheckRepository checks, RaisingAlerts raising) {
+    RefillListener(
+            Databases databases,
+            UnsealingRepository unsealings,
+            UnsealingCheckRepository checks,
+            RaisingAlerts raising) {
         this.databases = databases;
         this.unsealings = unsealings;
         this.checks = checks;
@@ -48,10 +51,14 @@ class RefillListener implements Subscriber {
     }
 
     @Override
-    public String name() { return "refills"; }
+    public String name() {
+        return "refills";
+    }
 
     @Override
-    public Set<String> types() { return Set.of(OpenedItemChecked.TYPE, UnsealingWithdrawn.TYPE); }
+    public Set<String> types() {
+        return Set.of(OpenedItemChecked.TYPE, UnsealingWithdrawn.TYPE);
+    }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
@@ -61,7 +68,8 @@ class RefillListener implements Subscriber {
             } else {
                 UnsealingWithdrawn withdrawn = event.as(UnsealingWithdrawn.class);
                 checks.delete(withdrawn.batch(), withdrawn.item());
-                raising.end(AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
+                raising.end(
+                        AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
             }
             return Result.DONE;
         });
@@ -70,7 +78,10 @@ class RefillListener implements Subscriber {
     private void note(OpenedItemChecked check, long now) {
         Optional<UnsealingRepository.Row> first = unsealings.find(check.batch(), check.item());
         if (first.filter(UnsealingRepository.Row::withdrawn).isEmpty()) {
-            checks.add(check.batch(), check.item(), check.partner(),
+            checks.add(
+                    check.batch(),
+                    check.item(),
+                    check.partner(),
                     new LaterCheck(Duration.ofDays(check.epochDay()).toMillis(), check.area(), check.withHiddenCode()));
             raising.raise(finding(check, first.flatMap(UnsealingRepository.Row::inForce), now));
         }
@@ -79,24 +90,44 @@ class RefillListener implements Subscriber {
     /** Anybody can check an empty bottle, so without its hidden code the alert is weak and names no partner. */
     private AlertFinding finding(OpenedItemChecked check, Optional<Unsealing> first, long now) {
         List<LaterCheck> all = checks.of(check.batch(), check.item());
-        List<String> places = all.stream().map(LaterCheck::area).filter(area -> !area.isEmpty()).distinct().toList();
+        List<String> places = all.stream()
+                .map(LaterCheck::area)
+                .filter(area -> !area.isEmpty())
+                .distinct()
+                .toList();
         String openedIn = first.map(Unsealing::area).orElse("");
         boolean usedAgain = all.stream().anyMatch(LaterCheck::withHiddenCode);
         boolean elsewhere = !openedIn.isEmpty() && places.stream().anyMatch(area -> !Areas.overlap(area, openedIn));
-        long ofPartner = check.partner().isEmpty() ? 0 : checks.countUsedAgain(check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
+        long ofPartner = check.partner().isEmpty()
+                ? 0
+                : checks.countUsedAgain(check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
 
         List<AlertFinding.Reason> reasons = new ArrayList<>();
-        first.map(Unsealing::openedOn).filter(day -> !day.isEmpty()).ifPresent(day -> reasons.add(new AlertFinding.Reason("opened-on", day)));
-        if (!openedIn.isEmpty()) { reasons.add(new AlertFinding.Reason("opened-in", openedIn)); }
-        if (usedAgain) { reasons.add(new AlertFinding.Reason("opened-code-used", "")); }
-        if (ofPartner >= MEDIUM_FROM_ITEMS) { reasons.add(new AlertFinding.Reason("opened-of-partner", ofPartner)); }
+        first.map(Unsealing::openedOn)
+                .filter(day -> !day.isEmpty())
+                .ifPresent(day -> reasons.add(new AlertFinding.Reason("opened-on", day)));
+        if (!openedIn.isEmpty()) {
+            reasons.add(new AlertFinding.Reason("opened-in", openedIn));
+        }
+        if (usedAgain) {
+            reasons.add(new AlertFinding.Reason("opened-code-used", ""));
+        }
+        if (ofPartner >= MEDIUM_FROM_ITEMS) {
+            reasons.add(new AlertFinding.Reason("opened-of-partner", ofPartner));
+        }
         AlertFinding finding = new AlertFinding(
                 AlertKind.CHECKS_AFTER_SALE,
                 AlertFinding.subjectOfOpened(check.batch(), check.item()),
                 elsewhere || ofPartner >= MEDIUM_FROM_ITEMS ? Strength.MEDIUM : Strength.WEAK,
                 check.partner(),
                 new AlertFinding.Goods(check.product(), check.lot(), check.batch(), check.item()),
-                new AlertFinding.Extent(1, (int) all.stream().mapToLong(LaterCheck::dayStart).distinct().count(), places),
+                new AlertFinding.Extent(
+                        1,
+                        (int) all.stream()
+                                .mapToLong(LaterCheck::dayStart)
+                                .distinct()
+                                .count(),
+                        places),
                 reasons);
         return usedAgain ? finding : finding.uncorroborated();
     }

@@ -27,7 +27,9 @@ public record ShelfItem(
         RECALLED,
         LOST,
         NOT_FOR_SALE,
-        COPIED, OPENED, SOLD,
+        COPIED,
+        OPENED,
+        SOLD,
         EXPIRED,
         TESTER,
         PART,
@@ -43,7 +45,9 @@ public record ShelfItem(
             return Sign.LOST;
         } else if (verdict.answerTo(Verdict.Question.HISTORY) == Verdict.Answer.DIFFERS) {
             return Sign.COPIED;
-        } else if (verdict.unsealing().isPresent()) { return Sign.OPENED; } else if (item.way().mark() == GoodsMark.TESTER) {
+        } else if (verdict.unsealing().isPresent()) {
+            return Sign.OPENED;
+        } else if (item.way().mark() == GoodsMark.TESTER) {
             return Sign.TESTER;
         } else if (item.stage().equals(ItemState.CONSUMED)) {
             return Sign.PART;

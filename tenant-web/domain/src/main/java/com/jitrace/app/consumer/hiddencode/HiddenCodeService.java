@@ -1,16 +1,16 @@
 package com.jitrace.app.consumer.hiddencode;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
-import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.consumer.ownership.CountingHiddenCodes;
-import jakarta.inject.Inject;
-import java.util.Optional;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.campaign.VoucherService;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.code.CodeLookup;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
 
 /** Takes the hidden code that a buyer has scanned or typed. The caller limits wrong attempts. */
 @ApplicationScoped
@@ -32,7 +32,8 @@ public class HiddenCodeService {
     private final VoucherService vouchers;
 
     @Inject
-    HiddenCodeService(ClaimingItems claiming, CountingHiddenCodes counting, UnsealingService unsealing, VoucherService vouchers) {
+    HiddenCodeService(
+            ClaimingItems claiming, CountingHiddenCodes counting, UnsealingService unsealing, VoucherService vouchers) {
         this.claiming = claiming;
         this.counting = counting;
         this.unsealing = unsealing;

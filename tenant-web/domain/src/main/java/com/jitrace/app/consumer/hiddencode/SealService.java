@@ -1,19 +1,19 @@
 package com.jitrace.app.consumer.hiddencode;
 
-import com.jitrace.app.organisation.account.Allowed;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import jakarta.inject.Inject;
-import java.util.Optional;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItems;
-import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.campaign.VoucherService;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
 
 /** Lets the signed-in brand choose the products whose hidden codes mean "opened", and correct the record of an item. */
 @ApplicationScoped
@@ -28,7 +28,13 @@ public class SealService {
     private final OwnableItems items;
 
     @Inject
-    SealService(UnitOfWork unitOfWork, Catalogue catalogue, VoucherService vouchers, UnsealingRepository unsealings, UnsealingService unsealing, OwnableItems items) {
+    SealService(
+            UnitOfWork unitOfWork,
+            Catalogue catalogue,
+            VoucherService vouchers,
+            UnsealingRepository unsealings,
+            UnsealingService unsealing,
+            OwnableItems items) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.vouchers = vouchers;
@@ -38,7 +44,10 @@ public class SealService {
     }
 
     public boolean isWatched(String productId) {
-        return catalogue.find(unitOfWork.user().organisation(), productId).filter(Product::recordsUnsealing).isPresent();
+        return catalogue
+                .find(unitOfWork.user().organisation(), productId)
+                .filter(Product::recordsUnsealing)
+                .isPresent();
     }
 
     /** Items that have had a voucher count as opened from then on. False for a product that is not the brand's. */
@@ -72,6 +81,7 @@ public class SealService {
     }
 
     private Optional<OwnableItem> opened(String ref, int index) {
-        return items.findOwn(unitOfWork.user().organisation(), ref, index).filter(item -> item.verdict().unsealing().isPresent());
+        return items.findOwn(unitOfWork.user().organisation(), ref, index)
+                .filter(item -> item.verdict().unsealing().isPresent());
     }
 }

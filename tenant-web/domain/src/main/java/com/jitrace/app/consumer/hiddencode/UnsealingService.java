@@ -1,24 +1,24 @@
 package com.jitrace.app.consumer.hiddencode;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.consumer.scananalysis.CountingChecks;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.organisation.event.Events;
-import jakarta.inject.Inject;
-import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.consumer.unsealing.ItemOpened;
-import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import java.util.Set;
-import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.consumer.scananalysis.CountingChecks;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.unsealing.ItemOpened;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.readmodel.ItemState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
 
 /** Records that items were opened, and takes such a record back. The caller has checked the hidden code or the user's right. */
 @ApplicationScoped
@@ -33,7 +33,12 @@ class UnsealingService {
     private final Events events;
 
     @Inject
-    UnsealingService(Databases databases, UnsealingRepository unsealings, UnsealingStepRepository steps, CountingChecks counting, Events events) {
+    UnsealingService(
+            Databases databases,
+            UnsealingRepository unsealings,
+            UnsealingStepRepository steps,
+            CountingChecks counting,
+            Events events) {
         this.databases = databases;
         this.unsealings = unsealings;
         this.steps = steps;
@@ -48,9 +53,15 @@ class UnsealingService {
         if (standing.seal().isIntact() && WITH_BUYERS.contains(standing.status())) {
             ItemWay way = item.checked().way();
             String area = Divisions.city(location.area());
-            String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region()).toString();
-            Unsealing first = new Unsealing(item.now(), day, area, Unsealing.hashOf(visit.browserSecret(), item.verdict().code()));
-            if (databases.inTransaction(item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
+            String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region())
+                    .toString();
+            Unsealing first = new Unsealing(
+                    item.now(),
+                    day,
+                    area,
+                    Unsealing.hashOf(visit.browserSecret(), item.verdict().code()));
+            if (databases.inTransaction(
+                    item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
                 counting.count(item.checked(), visit, location);
             }
         }
@@ -61,7 +72,14 @@ class UnsealingService {
         boolean added = unsealings.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
             steps.addOpened(item, first);
-            events.publish(new ItemOpened(issued.ref(), issued.index(), issued.productId(), partner, first.openedOn(), first.area(), first.openedAt()));
+            events.publish(new ItemOpened(
+                    issued.ref(),
+                    issued.index(),
+                    issued.productId(),
+                    partner,
+                    first.openedOn(),
+                    first.area(),
+                    first.openedAt()));
         }
         return added;
     }

@@ -1,21 +1,20 @@
 package com.jitrace.app.consumer.hiddencode;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.unsealing.Unsealing;
+import com.jitrace.app.consumer.unsealing.UnsealingStep;
 import com.jitrace.app.consumer.verification.CityText;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Place;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.geo.Regions;
 import org.hibernate.Session;
-import com.jitrace.app.consumer.unsealing.Unsealing;
-import com.jitrace.app.consumer.unsealing.UnsealingStep;
-
-import com.jitrace.chain.entry.Place;
-import com.jitrace.chain.entry.Details;
 
 /** Puts the steps about a seal into the outbox of the open database. They wait there while the chain stands still. */
 @Dependent
@@ -37,15 +36,24 @@ class UnsealingStepRepository {
         Details details = Details.none();
         if (Regions.known(region)) {
             String commitment = commitments.createCommitment(
-                    session, CanonicalJson.EMPTY.with("city", CityText.of(unsealing.area())).with("day", unsealing.openedOn()));
+                    session,
+                    CanonicalJson.EMPTY
+                            .with("city", CityText.of(unsealing.area()))
+                            .with("day", unsealing.openedOn()));
             details = details.withPlace(new Place(Areas.country(region), region, Optional.of(commitment)));
         }
         add(item, UnsealingStep.OPENED, details);
     }
 
-    void addWithdrawn(OwnableItem item) { add(item, UnsealingStep.WITHDRAWN, Details.none()); }
+    void addWithdrawn(OwnableItem item) {
+        add(item, UnsealingStep.WITHDRAWN, Details.none());
+    }
 
     private void add(OwnableItem item, UnsealingStep step, Details details) {
-        outbox.addAgain(session, item.issued().brand(), item.brandParty(), step.about(item.issued().ref(), item.issued().index(), details));
+        outbox.addAgain(
+                session,
+                item.issued().brand(),
+                item.brandParty(),
+                step.about(item.issued().ref(), item.issued().index(), details));
     }
 }

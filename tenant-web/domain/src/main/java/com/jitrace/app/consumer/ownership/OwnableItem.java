@@ -33,9 +33,11 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     /** See {@link Verdict#seenIn}. */
-public OwnableItem seenIn(String browserSecret) { return new OwnableItem(verdict.seenIn(browserSecret), issued, checked, chain, brandParty); }
+    public OwnableItem seenIn(String browserSecret) {
+        return new OwnableItem(verdict.seenIn(browserSecret), issued, checked, chain, brandParty);
+    }
 
-public long now() {
+    public long now() {
         return verdict.record().checkedAt();
     }
 

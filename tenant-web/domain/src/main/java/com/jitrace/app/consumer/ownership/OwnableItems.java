@@ -1,7 +1,5 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-
 import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
 import com.jitrace.app.consumer.verification.Proving;
@@ -10,6 +8,7 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.AwaitingProjection;
 import com.jitrace.chain.entry.ItemName;
@@ -51,18 +50,29 @@ public class OwnableItems {
     }
 
     /** The same, but empty if the record is out of reach. */
-public Optional<OwnableItem> findIfReachable(String code) { return ownable(scans.look(code)); }
+    public Optional<OwnableItem> findIfReachable(String code) {
+        return ownable(scans.look(code));
+    }
 
-private Optional<OwnableItem> ownable(ProvableVerdict found) {
-return found.verdict().item().map(item -> new OwnableItem(found.verdict(), item, found.checked().orElseThrow(), proving.chainId(), organisations.ownParty(item.brand()).orElseThrow().id()));
-}
+    private Optional<OwnableItem> ownable(ProvableVerdict found) {
+        return found.verdict()
+                .item()
+                .map(item -> new OwnableItem(
+                        found.verdict(),
+                        item,
+                        found.checked().orElseThrow(),
+                        proving.chainId(),
+                        organisations.ownParty(item.brand()).orElseThrow().id()));
+    }
 
-/** An item by its number, for the staff of its brand. */
-public Optional<OwnableItem> findOwn(OrganisationId brand, String ref, int index) {
-return revealing.item(brand, ref, index).flatMap(item -> find(item.code().value()));
-}
+    /** An item by its number, for the staff of its brand. */
+    public Optional<OwnableItem> findOwn(OrganisationId brand, String ref, int index) {
+        return revealing
+                .item(brand, ref, index)
+                .flatMap(item -> find(item.code().value()));
+    }
 
-/** Like {@link #find}, once the brand's record has what is final for its partners, such as the sale of this item. */
+    /** Like {@link #find}, once the brand's record has what is final for its partners, such as the sale of this item. */
     Optional<OwnableItem> findUpToDate(Code code) {
         revealing.findBatch(code.ref()).ifPresent(batch -> projection.await(batch.brand()));
         return find(code.value());

@@ -18,11 +18,18 @@ public record Check(
         Addition addition,
         String guessedRegion,
         Source source,
-        CheckLocation location, boolean afterOpening) {
+        CheckLocation location,
+        boolean afterOpening) {
 
-public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source, CheckLocation location) {
-this(item, epochDay, addition, guessedRegion, source, location, false); }
-
+    public Check(
+            CheckedItem item,
+            long epochDay,
+            Addition addition,
+            String guessedRegion,
+            Source source,
+            CheckLocation location) {
+        this(item, epochDay, addition, guessedRegion, source, location, false);
+    }
 
     /** A check of which no more than the region is known. */
     public Check(CheckedItem item, long epochDay, Addition addition, String guessedRegion, Source source) {

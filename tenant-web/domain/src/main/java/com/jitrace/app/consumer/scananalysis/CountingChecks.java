@@ -44,10 +44,12 @@ public class CountingChecks implements BackgroundWorker {
     }
 
     /** Counts a visit, if it is a check by a person. */
-    public void count(CheckedItem item, Visit visit, CheckLocation location) { count(item, visit, location, false); }
+    public void count(CheckedItem item, Visit visit, CheckLocation location) {
+        count(item, visit, location, false);
+    }
 
-/** @param afterOpening whether somebody else has opened the item */
-public void count(CheckedItem item, Visit visit, CheckLocation location, boolean afterOpening) {
+    /** @param afterOpening whether somebody else has opened the item */
+    public void count(CheckedItem item, Visit visit, CheckLocation location, boolean afterOpening) {
         if (visit.person()) {
             long day = today();
             devices.visit(day, item.name(), visit, known(location.region()))
@@ -56,12 +58,16 @@ public void count(CheckedItem item, Visit visit, CheckLocation location, boolean
     }
 
     /** Counts a typed hidden code that suggests a copy, once a day for each device. */
-    public void count(CheckedItem item, Visit visit, Addition.HiddenCode typed) { count(item, visit, typed, false); }
+    public void count(CheckedItem item, Visit visit, Addition.HiddenCode typed) {
+        count(item, visit, typed, false);
+    }
 
-/** Counts the right hidden code of an item that somebody else has opened. */
-public void countUsedAgain(CheckedItem item, Visit visit) { count(item, visit, Addition.HiddenCode.SECOND_CLAIM, true); }
+    /** Counts the right hidden code of an item that somebody else has opened. */
+    public void countUsedAgain(CheckedItem item, Visit visit) {
+        count(item, visit, Addition.HiddenCode.SECOND_CLAIM, true);
+    }
 
-private void count(CheckedItem item, Visit visit, Addition.HiddenCode typed, boolean afterOpening) {
+    private void count(CheckedItem item, Visit visit, Addition.HiddenCode typed, boolean afterOpening) {
         long day = today();
         if (visit.person()
                 && devices.visit(day, item.name() + " " + typed, visit, "").isPresent()) {
@@ -69,10 +75,12 @@ private void count(CheckedItem item, Visit visit, Addition.HiddenCode typed, boo
         }
     }
 
-    private void offer(CheckedItem item, long day, Addition addition, Visit visit, CheckLocation location, boolean afterOpening) {
-// the addition has no region if its network has named another one today
+    private void offer(
+            CheckedItem item, long day, Addition addition, Visit visit, CheckLocation location, boolean afterOpening) {
+        // the addition has no region if its network has named another one today
         CheckLocation counted = addition.region().isEmpty() ? CheckLocation.NONE : location;
-        if (!queue.offer(new Check(item, day, addition, known(visit.guessedRegion()), visit.source(), counted, afterOpening))) {
+        if (!queue.offer(
+                new Check(item, day, addition, known(visit.guessedRegion()), visit.source(), counted, afterOpening))) {
             LOG.log(
                     Level.WARNING,
                     "a code check was answered but not counted: the write queue is full ({0} checks)",

@@ -9,20 +9,39 @@ import com.jitrace.app.organisation.event.DomainEvent;
  * @param partner that has the item on record, or ""
  * @param area the city or region that the person named, or ""
  */
-public record OpenedItemChecked(String batch, int item, String product, String lot, String partner, long epochDay, String area, boolean withHiddenCode)
+public record OpenedItemChecked(
+        String batch,
+        int item,
+        String product,
+        String lot,
+        String partner,
+        long epochDay,
+        String area,
+        boolean withHiddenCode)
         implements DomainEvent {
 
     public static final String TYPE = PRIVATE + "opened-item-checked";
 
     static OpenedItemChecked of(Check check) {
         CheckedItem item = check.item();
-        return new OpenedItemChecked(item.ref(), item.index(), item.productId(), item.lot(), item.way().withPartner() ? item.way().holder() : "",
-                check.epochDay(), Divisions.city(check.location().area()), check.addition() == Addition.HiddenCode.SECOND_CLAIM);
+        return new OpenedItemChecked(
+                item.ref(),
+                item.index(),
+                item.productId(),
+                item.lot(),
+                item.way().withPartner() ? item.way().holder() : "",
+                check.epochDay(),
+                Divisions.city(check.location().area()),
+                check.addition() == Addition.HiddenCode.SECOND_CLAIM);
     }
 
     @Override
-    public String type() { return TYPE; }
+    public String type() {
+        return TYPE;
+    }
 
     @Override
-    public String key() { return batch + "/" + item + " " + epochDay + " " + area + " " + withHiddenCode; }
+    public String key() {
+        return batch + "/" + item + " " + epochDay + " " + area + " " + withHiddenCode;
+    }
 }

@@ -80,15 +80,19 @@ public class StoringChecks {
         for (Check check : checks) {
             int sourceHash = check.source().hash(keys);
             history = history.plus(check, sourceHash, thresholds);
-            // a code that is copied, shown in public, on a tester or on an emptied package says nothing about where its item is
-            rows.add(check, sourceHash, watched && !check.afterOpening()).ifPresent(sighted -> events.publish(session, sighted));
-if (watched && check.afterOpening()) { events.publish(session, OpenedItemChecked.of(check)); }
+            // a code that is copied, shown in public, on a tester or on an emptied package says nothing about where its
+            // item is
+            rows.add(check, sourceHash, watched && !check.afterOpening())
+                    .ifPresent(sighted -> events.publish(session, sighted));
+            if (watched && check.afterOpening()) {
+                events.publish(session, OpenedItemChecked.of(check));
+            }
         }
 
         Score score = history.score();
         // a check after the opening has an alert of its own
-boolean told = score.level() == Level.ALERT && checks.stream().anyMatch(Check::afterOpening);
-if (score.level() != Level.NONE && watched && !told) {
+        boolean told = score.level() == Level.ALERT && checks.stream().anyMatch(Check::afterOpening);
+        if (score.level() != Level.NONE && watched && !told) {
             int points = (int) Math.round(score.total());
             events.publish(
                     session,

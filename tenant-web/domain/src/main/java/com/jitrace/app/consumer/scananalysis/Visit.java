@@ -16,7 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param tapReceipt what the tap of an NFC tag was exchanged for, or ""
  * @param browserSecret what a browser keeps once it has used a hidden code, or ""
  */
-public record Visit(String address, String userAgent, boolean person, String guessedRegion, String tapReceipt, String browserSecret) {
+public record Visit(
+        String address,
+        String userAgent,
+        boolean person,
+        String guessedRegion,
+        String tapReceipt,
+        String browserSecret) {
     private static final int USER_AGENT_CHARACTERS_MAX = 500;
     private static final Pattern BROWSER = Pattern.compile("(Mozilla|Opera)/.*");
 
@@ -38,9 +44,12 @@ public record Visit(String address, String userAgent, boolean person, String gue
     }
 
     public Visit withTap(String receipt) {
-        return new Visit(address, userAgent, person, guessedRegion, receipt, browserSecret); }
+        return new Visit(address, userAgent, person, guessedRegion, receipt, browserSecret);
+    }
 
-public Visit withBrowser(String secret) { return new Visit(address, userAgent, person, guessedRegion, tapReceipt, secret); }
+    public Visit withBrowser(String secret) {
+        return new Visit(address, userAgent, person, guessedRegion, tapReceipt, secret);
+    }
 
     /** @param header looks up a request header; null when it was not sent */
     public static Visit of(String method, String address, UnaryOperator<@Nullable String> header) {

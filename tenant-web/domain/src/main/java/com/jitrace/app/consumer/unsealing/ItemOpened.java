@@ -10,13 +10,18 @@ import com.jitrace.app.organisation.event.DomainEvent;
  * @param area a city, region or country; or ""
  * @param at in milliseconds since 1970
  */
-public record ItemOpened(String batch, int item, String product, String partner, String day, String area, long at) implements DomainEvent {
+public record ItemOpened(String batch, int item, String product, String partner, String day, String area, long at)
+        implements DomainEvent {
 
     public static final String TYPE = "item.opened";
 
     @Override
-    public String type() { return TYPE; }
+    public String type() {
+        return TYPE;
+    }
 
     @Override
-    public String key() { return batch + "/" + item + " " + at; }
+    public String key() {
+        return batch + "/" + item + " " + at;
+    }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.unsealing;
 
-import java.time.Duration;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * The first use of an item's hidden code.
@@ -19,7 +19,10 @@ public record Unsealing(long openedAt, String openedOn, String area, String brow
 
     /** It differs for each item, so that the rows do not tell which items one person opened. */
     public static String hashOf(String browserSecret, String code) {
-        return browserSecret.isEmpty() ? "" : Hash.over((code + " " + browserSecret).getBytes(StandardCharsets.UTF_8)).hex();
+        return browserSecret.isEmpty()
+                ? ""
+                : Hash.over((code + " " + browserSecret).getBytes(StandardCharsets.UTF_8))
+                        .hex();
     }
 
     public boolean isRecent(long now) {

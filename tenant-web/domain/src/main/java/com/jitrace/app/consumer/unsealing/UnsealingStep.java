@@ -1,15 +1,14 @@
 package com.jitrace.app.consumer.unsealing;
 
-import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.chain.entry.Observe;
-import java.util.Optional;
-import com.jitrace.chain.entry.Ranges;
-import java.util.stream.Stream;
-
-import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.merkle.Hash;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The observations about a seal on the chain (docs/spec/documents.md). A journey has no kinds, so each is known there by a fixed {@code doc}. */
 public enum UnsealingStep {
@@ -27,11 +26,15 @@ public enum UnsealingStep {
     /** @param byBrand whether the item's brand wrote the event; partners can write any observation */
     public static Optional<UnsealingStep> of(ItemEvent event, boolean byBrand) {
         return byBrand && event.act().equals("observe")
-                ? Stream.of(values()).filter(step -> step.doc.equals(event.doc())).findFirst()
+                ? Stream.of(values())
+                        .filter(step -> step.doc.equals(event.doc()))
+                        .findFirst()
                 : Optional.empty();
     }
 
-    public String kind() { return kind; }
+    public String kind() {
+        return kind;
+    }
 
     public Observe about(String ref, int index, Details details) {
         return new Observe(Goods.items(ref, Ranges.ofIndices(index)), kind, details.withDoc(doc));

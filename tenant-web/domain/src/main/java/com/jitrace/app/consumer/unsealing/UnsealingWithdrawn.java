@@ -13,8 +13,12 @@ public record UnsealingWithdrawn(String batch, int item, String by, long at) imp
     public static final String TYPE = "item.opened-withdrawn";
 
     @Override
-    public String type() { return TYPE; }
+    public String type() {
+        return TYPE;
+    }
 
     @Override
-    public String key() { return batch + "/" + item + " " + at; }
+    public String key() {
+        return batch + "/" + item + " " + at;
+    }
 }

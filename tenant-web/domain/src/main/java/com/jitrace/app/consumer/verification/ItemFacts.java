@@ -1,10 +1,9 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.unsealing.Seal;
-
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -45,7 +44,9 @@ record ItemFacts(
         boolean doubted,
         String builtInto,
         boolean supplied,
-        ItemLabel label, Verdict.Record record, Seal seal) {
+        ItemLabel label,
+        Verdict.Record record,
+        Seal seal) {
     String status() {
         return state.status();
     }
@@ -113,6 +114,12 @@ record ItemFacts(
 
     Verdict.Standing standing() {
         return new Verdict.Standing(
-                status(), lot, history.checks(), history.regions().size(), history.firstCheck(), checksSinceSale(), seal);
+                status(),
+                lot,
+                history.checks(),
+                history.regions().size(),
+                history.firstCheck(),
+                checksSinceSale(),
+                seal);
     }
 }

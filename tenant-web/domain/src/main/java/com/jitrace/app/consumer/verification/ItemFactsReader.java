@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.unsealing.Seal;
-
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -107,7 +106,10 @@ class ItemFactsReader {
                         lot.days(),
                         asReleased(session, product, journey),
                         TimeZones.day(now, state.region().isEmpty() ? state.place() : state.region())),
-                freshness.of(FreshnessReader.waiting(session, item, state, pending), asOf, now), product.filter(Product::recordsUnsealing).map(any -> history.seal(session, item, journey)).orElse(Seal.UNWATCHED));
+                freshness.of(FreshnessReader.waiting(session, item, state, pending), asOf, now),
+                product.filter(Product::recordsUnsealing)
+                        .map(any -> history.seal(session, item, journey))
+                        .orElse(Seal.UNWATCHED));
         return new Gathered(facts, batch, opened, cursor);
     }
 

@@ -1,12 +1,11 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.KnownChecks;
 import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
-
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.consumer.scananalysis.KnownChecks;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -126,15 +125,21 @@ class ItemHistoryReader {
     }
 
     /** The row counts, because it is written at once. The chain stands in for one that a restore has lost. */
-Seal seal(Session session, IssuedItem item, List<Verdict.Step> journey) {
-return new Seal(true, new UnsealingRepository(session).find(item.ref(), item.index())
- .map(UnsealingRepository.Row::inForce)
- .orElseGet(() -> journey.reversed().stream().filter(step -> step.aboutSeal().isPresent()).findFirst()
-   .filter(step -> step.aboutSeal().get() == UnsealingStep.OPENED)
-   .map(step -> new Unsealing(step.event().blockTime(), step.day().toString(), step.area(), ""))));
-}
+    Seal seal(Session session, IssuedItem item, List<Verdict.Step> journey) {
+        return new Seal(
+                true,
+                new UnsealingRepository(session)
+                        .find(item.ref(), item.index())
+                        .map(UnsealingRepository.Row::inForce)
+                        .orElseGet(() -> journey.reversed().stream()
+                                .filter(step -> step.aboutSeal().isPresent())
+                                .findFirst()
+                                .filter(step -> step.aboutSeal().get() == UnsealingStep.OPENED)
+                                .map(step -> new Unsealing(
+                                        step.event().blockTime(), step.day().toString(), step.area(), ""))));
+    }
 
-Optional<Verdict.Recall> recall(
+    Optional<Verdict.Recall> recall(
             Session session,
             IssuedItem item,
             Optional<Product> product,

@@ -66,7 +66,8 @@ public record Territories(
         String holder = holderOf(state);
         Optional<Verdict.Step> last = journey.stream()
                 // where a buyer opened the item is no place of its channel, or diverted goods would fit there
-.filter(step -> !step.event().region().isEmpty() && step.aboutSeal().isEmpty())
+                .filter(step ->
+                        !step.event().region().isEmpty() && step.aboutSeal().isEmpty())
                 .reduce((earlier, later) -> later);
         String region = last.map(step -> step.event().region()).orElse("");
         String place = last.flatMap(step -> Divisions.of(region, step.city())).orElse(region);

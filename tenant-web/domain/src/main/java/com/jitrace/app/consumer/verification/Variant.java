@@ -19,8 +19,8 @@ record Variant(String key, String colour) {
     static final Variant OTHER_MARKET = new Variant("MISMATCH", "blue");
     static final Variant BUILT_IN = new Variant("MISMATCH.built-in", "blue");
     static final Variant JUST_OPENED = new Variant("MISMATCH.opened", "blue");
-static final Variant OPENED_BY_OTHERS = new Variant("MISMATCH.opened-before", "amber");
-static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
+    static final Variant OPENED_BY_OTHERS = new Variant("MISMATCH.opened-before", "amber");
+    static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
     static final Variant TESTER = new Variant("REPEATED.tester", "blue");
     static final Variant EXPIRED = new Variant("MISMATCH.expired", "amber");
     static final Variant SHOWN_IN_PUBLIC = new Variant("REPEATED.public", "grey");
@@ -51,17 +51,19 @@ static final Variant SUPPLIED = new Variant("SOLD.supplied", "blue");
         return key.startsWith(State.REPEATED.name());
     }
 
-    boolean isAboutSeal() { return equals(JUST_OPENED) || equals(OPENED_BY_OTHERS); }
+    boolean isAboutSeal() {
+        return equals(JUST_OPENED) || equals(OPENED_BY_OTHERS);
+    }
 
-/** Only a red history comes before the warning, but any doubt comes before the good news. */
-private static Variant opened(Verdict verdict) {
-Optional<Variant> checks = ofChecks(verdict);
-return verdict.isOpenedByOthers()
- ? checks.filter(variant -> variant.colour().equals("red")).orElse(OPENED_BY_OTHERS)
- : checks.or(() -> unusual(verdict)).orElse(JUST_OPENED);
-}
+    /** Only a red history comes before the warning, but any doubt comes before the good news. */
+    private static Variant opened(Verdict verdict) {
+        Optional<Variant> checks = ofChecks(verdict);
+        return verdict.isOpenedByOthers()
+                ? checks.filter(variant -> variant.colour().equals("red")).orElse(OPENED_BY_OTHERS)
+                : checks.or(() -> unusual(verdict)).orElse(JUST_OPENED);
+    }
 
-private static Optional<Variant> ofChecks(Verdict verdict) {
+    private static Optional<Variant> ofChecks(Verdict verdict) {
         if (verdict.isSaid(VerdictRules.COPIED)) {
             return Optional.of(new Variant("REPEATED.copied", "red"));
         } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
@@ -106,7 +108,9 @@ private static Optional<Variant> ofChecks(Verdict verdict) {
             return red.orElse(new Variant("MISMATCH.missing", "amber"));
         } else if (verdict.isSaid(VerdictRules.EXPIRED)) {
             return red.orElse(EXPIRED);
-        } else if (verdict.isSaid(VerdictRules.OPENED)) { return opened(verdict); } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
+        } else if (verdict.isSaid(VerdictRules.OPENED)) {
+            return opened(verdict);
+        } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
             return checks.or(() -> unusual(verdict)).orElse(BUILT_IN);
         }
         return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : OTHER_MARKET);
@@ -114,7 +118,9 @@ private static Optional<Variant> ofChecks(Verdict verdict) {
 
     /** Soon after a sale, the buyer is the most likely person to scan the code. */
     private static Variant sold(Verdict verdict) {
-if (verdict.isSaid(VerdictRules.OPENED) && ofSale(verdict).colour().equals("blue")) { return opened(verdict); }
+        if (verdict.isSaid(VerdictRules.OPENED) && ofSale(verdict).colour().equals("blue")) {
+            return opened(verdict);
+        }
         boolean justSold = !verdict.isSupplied()
                 && verdict.owner().isEmpty()
                 && !verdict.label().isExpired()

@@ -1,10 +1,9 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
-
-import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -198,9 +197,11 @@ public record Verdict(
         }
 
         /** What it says of the item's seal, if anything. */
-public Optional<UnsealingStep> aboutSeal() { return UnsealingStep.of(event, byBrand); }
+        public Optional<UnsealingStep> aboutSeal() {
+            return UnsealingStep.of(event, byBrand);
+        }
 
-/** The division of its city, if that is a known one. */
+        /** The division of its city, if that is a known one. */
         public Optional<String> division() {
             return city.isEmpty() ? Optional.empty() : Divisions.of(event.region(), city);
         }
@@ -282,7 +283,8 @@ public Optional<UnsealingStep> aboutSeal() { return UnsealingStep.of(event, byBr
      * @param firstCheck its day, or only its month, ISO 8601; or ""
      * @param checksSinceSale 0 for an item that is not sold
      */
-    public record Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale, Seal seal) {
+    public record Standing(
+            String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale, Seal seal) {
         /** From this number on, checks are more than a buyer and a few friends make. */
         static final int MANY_CHECKS = 6;
 
@@ -290,10 +292,11 @@ public Optional<UnsealingStep> aboutSeal() { return UnsealingStep.of(event, byBr
         public static final Standing NONE = new Standing("", "", 0, 0, "", 0);
 
         /** For a product whose hidden codes do not mean "opened". */
-public Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale) {
-this(status, lot, checks, regions, firstCheck, checksSinceSale, Seal.UNWATCHED); }
+        public Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale) {
+            this(status, lot, checks, regions, firstCheck, checksSinceSale, Seal.UNWATCHED);
+        }
 
-public String firstMonth() {
+        public String firstMonth() {
             return History.month(firstCheck);
         }
     }
@@ -372,20 +375,24 @@ public String firstMonth() {
         return Owner.of(events());
     }
 
-    public Optional<Unsealing> unsealing() { return standing.seal().unsealing(); }
+    public Optional<Unsealing> unsealing() {
+        return standing.seal().unsealing();
+    }
 
-/** The verdict for the browser that has this secret, which may be the one in which the item was opened. */
-public Verdict seenIn(String browserSecret) {
-return unsealing().filter(first -> first.wasIn(browserSecret, code)).isPresent()
- ? with(state, new Reason(Question.STATUS, Answer.FITS, VerdictRules.OPENED_HERE, "")) : this;
-}
+    /** The verdict for the browser that has this secret, which may be the one in which the item was opened. */
+    public Verdict seenIn(String browserSecret) {
+        return unsealing().filter(first -> first.wasIn(browserSecret, code)).isPresent()
+                ? with(state, new Reason(Question.STATUS, Answer.FITS, VerdictRules.OPENED_HERE, ""))
+                : this;
+    }
 
-/** Whether somebody else opened the item, and not just now. */
-public boolean isOpenedByOthers() {
-return unsealing().filter(first -> !first.isRecent(record.checkedAt())).isPresent() && !isSaid(VerdictRules.OPENED_HERE);
-}
+    /** Whether somebody else opened the item, and not just now. */
+    public boolean isOpenedByOthers() {
+        return unsealing().filter(first -> !first.isRecent(record.checkedAt())).isPresent()
+                && !isSaid(VerdictRules.OPENED_HERE);
+    }
 
-/** Whether the item counts as sold only because a buyer registered it. */
+    /** Whether the item counts as sold only because a buyer registered it. */
     public boolean isSoldByBuyersWord() {
         return sale.isPresent() && Owner.isSaleUnrecorded(events());
     }

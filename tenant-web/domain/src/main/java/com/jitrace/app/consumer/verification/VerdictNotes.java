@@ -26,7 +26,7 @@ final class VerdictNotes {
                         && !wording.colour().equals("red"))
                 .ifPresent(tag -> notes.add(wording.why(tag)));
         wording.opened().filter(any -> !wording.variant().isAboutSeal()).ifPresent(notes::add);
-if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
+        if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
             notes.add(text.say("note.expired", wording.expiry()));
         }
         verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", text.day(last))));

@@ -1,7 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import java.util.ArrayList;
-
 import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
@@ -19,6 +17,7 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -42,8 +41,8 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String CONSUMED = "status.consumed";
     static final String SOLD = "status.sold";
     static final String OPENED = "status.opened";
-static final String OPENED_HERE = "status.opened-here";
-static final String SUPPLIED = "status.supplied";
+    static final String OPENED_HERE = "status.opened-here";
+    static final String SUPPLIED = "status.supplied";
     static final String CUSTOMER_RECALLED = "status.customer-recalled";
 
     /** The place is outside the item's way, but goods get there in ordinary ways too. */
@@ -83,16 +82,18 @@ static final String SUPPLIED = "status.supplied";
     static VerdictRules of(ItemFacts facts, CheckLocation location) {
         Reason issued = new Reason(Question.ISSUED, Answer.FITS, "", "");
         List<Reason> reasons = new ArrayList<>(List.of(issued, status(facts), place(facts, location), history(facts)));
-facts.seal().unsealing().ifPresent(first -> {
- reasons.removeIf(reason -> reason.question() == Question.STATUS && reason.answer() == Answer.FITS);
- reasons.add(new Reason(Question.STATUS, Answer.DIFFERS, OPENED, first.openedOn()));
-});
-return new VerdictRules(state(facts, reasons), List.copyOf(reasons)); }
+        facts.seal().unsealing().ifPresent(first -> {
+            reasons.removeIf(reason -> reason.question() == Question.STATUS && reason.answer() == Answer.FITS);
+            reasons.add(new Reason(Question.STATUS, Answer.DIFFERS, OPENED, first.openedOn()));
+        });
+        return new VerdictRules(state(facts, reasons), List.copyOf(reasons));
+    }
 
-/** Released verifiers refuse SOLD for an item without a sale, so it is a MISMATCH. */
-private static boolean isOpenedUnsold(ItemFacts facts) {
-return facts.status().equals(ItemState.RELEASED) && facts.seal().unsealing().isPresent();
-}
+    /** Released verifiers refuse SOLD for an item without a sale, so it is a MISMATCH. */
+    private static boolean isOpenedUnsold(ItemFacts facts) {
+        return facts.status().equals(ItemState.RELEASED)
+                && facts.seal().unsealing().isPresent();
+    }
 
     /** Checks the conditions in the order of {@link State}; the caller has handled mistyped and unknown codes. */
     private static State state(ItemFacts facts, List<Reason> reasons) {
@@ -108,7 +109,9 @@ return facts.status().equals(ItemState.RELEASED) && facts.seal().unsealing().isP
             return State.NOT_RELEASED;
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.way().isGone()
-                || isExpiredUnsold(facts) || isOpenedUnsold(facts) || has(reasons, Question.PLACE, Answer.DIFFERS)) {
+                || isExpiredUnsold(facts)
+                || isOpenedUnsold(facts)
+                || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return State.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {
             return State.SOLD;

@@ -97,8 +97,8 @@ public class Verifying {
 
     private ProvableVerdict counted(ProvableVerdict answer, CheckLocation location, Visit visit) {
         Verdict verdict = answer.verdict().seenIn(visit.browserSecret());
-answer.checked().ifPresent(item -> counting.count(item, visit, location, verdict.isOpenedByOthers()));
-return new ProvableVerdict(verdict, answer.ground(), answer.checked());
+        answer.checked().ifPresent(item -> counting.count(item, visit, location, verdict.isOpenedByOthers()));
+        return new ProvableVerdict(verdict, answer.ground(), answer.checked());
     }
 
     /**

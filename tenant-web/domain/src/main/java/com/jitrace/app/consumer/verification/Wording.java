@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
-
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -64,7 +63,13 @@ public final class Wording {
     public boolean isReassuring() {
         return !verdict.packs().adviseAgainst()
                 && !verdict.mayLackWarning()
-                && List.of(Variant.ON_RECORD, Variant.NO_PLACES, Variant.JUST_SOLD, Variant.JUST_OPENED, Variant.BUILT_IN, Variant.SUPPLIED)
+                && List.of(
+                                Variant.ON_RECORD,
+                                Variant.NO_PLACES,
+                                Variant.JUST_SOLD,
+                                Variant.JUST_OPENED,
+                                Variant.BUILT_IN,
+                                Variant.SUPPLIED)
                         .contains(variant);
     }
 
@@ -120,13 +125,21 @@ public final class Wording {
 
     /** The first sentence. */
     public String headline() {
-        return variant.isAboutSeal() ? opened().orElseThrow() : text.say("verdict." + variant.key() + ".head", values()); }
+        return variant.isAboutSeal()
+                ? opened().orElseThrow()
+                : text.say("verdict." + variant.key() + ".head", values());
+    }
 
-/** When and where the item was opened, as a sentence. */
-public Optional<String> opened() {
-return verdict.unsealing().map(first -> first.openedOn().isEmpty() ? text.say("note.opened")
- : text.say(first.area().isEmpty() ? "note.opened-on" : "note.opened-in", day(LocalDate.parse(first.openedOn())), place(first.area())));
-}
+    /** When and where the item was opened, as a sentence. */
+    public Optional<String> opened() {
+        return verdict.unsealing()
+                .map(first -> first.openedOn().isEmpty()
+                        ? text.say("note.opened")
+                        : text.say(
+                                first.area().isEmpty() ? "note.opened-on" : "note.opened-in",
+                                day(LocalDate.parse(first.openedOn())),
+                                place(first.area())));
+    }
 
     /** What the record says of the code. For a sold item that is its sale, also where the headline speaks of something else. */
     public String recorded() {
@@ -161,7 +174,9 @@ return verdict.unsealing().map(first -> first.openedOn().isEmpty() ? text.say("n
     /** Further facts of a sale: who stated it, and how often the code was checked since, unless the headline says that. */
     public List<String> aboutTheSale() {
         List<String> facts = new ArrayList<>();
-if (verdict.state() == State.SOLD && variant.isAboutSeal()) { facts.add(recorded()); }
+        if (verdict.state() == State.SOLD && variant.isAboutSeal()) {
+            facts.add(recorded());
+        }
         backing().ifPresent(facts::add);
         if (facts.isEmpty() && verdict.state() == State.SOLD && verdict.isSoldByBuyersWord()) {
             facts.add(text.say("sale.unrecorded"));
@@ -264,14 +279,22 @@ if (verdict.state() == State.SOLD && variant.isAboutSeal()) { facts.add(recorded
 
     /** What happened at a step of the journey. */
     public String act(Verdict.Step step) {
-        return text.say(isPurchase(step) ? "act.purchase" : "act." + step.aboutSeal().map(UnsealingStep::kind).orElse(step.event().act()));
+        return text.say(
+                isPurchase(step)
+                        ? "act.purchase"
+                        : "act."
+                                + step.aboutSeal()
+                                        .map(UnsealingStep::kind)
+                                        .orElse(step.event().act()));
     }
 
     /** Who stated a step. The brand only carries what an owner signs or says. */
     public String author(Verdict.Step step) {
         if (Owner.ACTS.contains(step.event().act()) || isPurchase(step)) {
             return text.say("journey.owner");
-        } else if (step.aboutSeal().equals(Optional.of(UnsealingStep.OPENED))) { return text.say("journey.consumer"); }
+        } else if (step.aboutSeal().equals(Optional.of(UnsealingStep.OPENED))) {
+            return text.say("journey.consumer");
+        }
         return step.byBrand() ? verdict.brand() : text.say("journey.partner");
     }
 
@@ -292,7 +315,9 @@ if (verdict.state() == State.SOLD && variant.isAboutSeal()) { facts.add(recorded
     public String why(Verdict.Reason reason) {
         if (isOfRestore(reason)) {
             return text.say("why." + reason.detail(), day(LocalDate.parse(reason.argument())));
-        } else if (reason.detail().equals(VerdictRules.OPENED)) { return opened().orElseThrow(); }
+        } else if (reason.detail().equals(VerdictRules.OPENED)) {
+            return opened().orElseThrow();
+        }
         return switch (reason.question()) {
             case ISSUED ->
                 text.say(

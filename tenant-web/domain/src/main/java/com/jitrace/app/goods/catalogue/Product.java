@@ -30,8 +30,8 @@ public class Product {
     @Column(insertable = false, updatable = false)
     private boolean showsParts;
 
-@Column(insertable = false, updatable = false)
-private boolean recordsUnsealing;
+    @Column(insertable = false, updatable = false)
+    private boolean recordsUnsealing;
 
     @SuppressWarnings("NullAway.Init")
     protected Product() {}
@@ -110,9 +110,11 @@ private boolean recordsUnsealing;
     }
 
     /** Whether the first use of an item's hidden code records it as opened. */
-public boolean recordsUnsealing() { return recordsUnsealing; }
+    public boolean recordsUnsealing() {
+        return recordsUnsealing;
+    }
 
-/** Whether the page of its items shows parts from its newest bill of material. */
+    /** Whether the page of its items shows parts from its newest bill of material. */
     public boolean showsParts() {
         return showsParts;
     }

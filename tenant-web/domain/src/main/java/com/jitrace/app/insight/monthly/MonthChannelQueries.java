@@ -1,19 +1,18 @@
 package com.jitrace.app.insight.monthly;
 
-import com.jitrace.app.geo.Areas;
-import java.time.ZoneId;
-
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelQueries;
 import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.consumer.scananalysis.MonthChecks;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.text.Language;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +33,14 @@ record MonthChannelQueries(Session session, YearMonth month, ZoneId zone) {
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(MonthChecks.byRegion(session, month), channels.places());
         Map<String, Long> opened = new MonthUnsealingQueries(session, month, zone).byArea();
-opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
-regions.keySet().removeIf(place -> !Regions.known(place));
+        opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
+        regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(MonthChecks.byCity(session, month), channels.cities());
-        opened.keySet().stream().filter(Divisions::known).forEach(city -> cities.merge(city, PlaceScans.ofSold(opened.getOrDefault(city, 0L)), PlaceScans::plus));
-regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
+        opened.keySet().stream()
+                .filter(Divisions::known)
+                .forEach(
+                        city -> cities.merge(city, PlaceScans.ofSold(opened.getOrDefault(city, 0L)), PlaceScans::plus));
+        regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
         return new ChannelSums(
                 regions,
                 cities,

@@ -37,7 +37,7 @@ final class MonthQueries {
     private final Session session;
     private final YearMonth month;
     private final ZoneId zone;
-private final List<Long> bounds;
+    private final List<Long> bounds;
     private final List<MovedItems> moved;
     private final Map<String, String> productsOfBatches;
     private final Map<String, String> destinations;
@@ -45,7 +45,7 @@ private final List<Long> bounds;
     MonthQueries(Session session, YearMonth month, ZoneId zone) {
         this.session = session;
         this.month = month;
-this.zone = zone;
+        this.zone = zone;
         bounds = IntStream.rangeClosed(-SUPPLY_MONTHS, 1)
                 .mapToObj(offset -> start(month.plusMonths(offset), zone))
                 .toList();
@@ -84,9 +84,11 @@ this.zone = zone;
         sums.alerts()
                 .openedByPartner()
                 .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
-        new MonthUnsealingQueries(session, month.minusMonths(monthsBack), zone).unsoldByPartner()
- .forEach((party, opened) -> sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
-for (MovedItems one : moved) {
+        new MonthUnsealingQueries(session, month.minusMonths(monthsBack), zone)
+                .unsoldByPartner()
+                .forEach((party, opened) ->
+                        sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
+        for (MovedItems one : moved) {
             if (one.period() <= period && one.period() > period - SUPPLY_MONTHS) {
                 addSupply(sums, one);
             }

@@ -1,15 +1,15 @@
 package com.jitrace.app.insight.monthly;
 
-import java.util.BitSet;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.Map;
-import com.jitrace.app.sync.release.SaleQueries;
-import org.hibernate.Session;
-import java.util.stream.Stream;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.sync.release.SaleQueries;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Counts the items that were opened in a month as sold, in the caller's transaction on the brand's database. */
 record MonthUnsealingQueries(Session session, YearMonth month, ZoneId zone) {
@@ -23,11 +23,13 @@ record MonthUnsealingQueries(Session session, YearMonth month, ZoneId zone) {
     Map<String, Long> unsoldByPartner() {
         Map<String, BitSet> sold = new HashMap<>();
         return opened().filter(item -> !item.partner().isEmpty())
-                .filter(item -> !sold.computeIfAbsent(item.ref(), new SaleQueries(session)::recordedIn).get(item.itemIndex()))
+                .filter(item -> !sold.computeIfAbsent(item.ref(), new SaleQueries(session)::recordedIn)
+                        .get(item.itemIndex()))
                 .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::partner, Collectors.counting()));
     }
 
     private Stream<UnsealingRepository.OpenedItem> opened() {
-        return new UnsealingRepository(session).openedBetween(MonthQueries.start(month, zone), MonthQueries.start(month.plusMonths(1), zone)).stream();
+        return new UnsealingRepository(session)
+                .openedBetween(MonthQueries.start(month, zone), MonthQueries.start(month.plusMonths(1), zone)).stream();
     }
 }

@@ -22,7 +22,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
     private static final List<Integer> COLUMN_SHARES = List.of(40, 21, 21, 18);
     private static final List<Integer> DIVERSION_COLUMN_SHARES = List.of(40, 21, 39);
     private static final List<Integer> SOLD_COLUMN_SHARES = List.of(28, 18, 18, 18, 18);
-private static final int CASES_IN_A_ROW = 2;
+    private static final int CASES_IN_A_ROW = 2;
 
     public byte[] draw(Clock clock) {
         try (Paper paper = Paper.begin(
@@ -69,17 +69,23 @@ private static final int CASES_IN_A_ROW = 2;
     }
 
     /** The column of opened items is left out for a brand that has none. */
-private void places(Paper paper, String title, String name, List<Line<PlaceScans>> lines) {
-if (lines.stream().allMatch(line -> line.now().sold() + line.before().sold() == 0)) {
- table(paper, title, List.of(name, "checks", "items", "from-outside"), lines, this::place);
-} else {
- heading(paper, title, lines.size());
- paper.tableOfLines(SOLD_COLUMN_SHARES, header(List.of(name, "checks", "items", "from-outside", "opened")),
-  lines.stream().limit(LINES_MAX).map(line -> Stream.concat(place(line).stream(), Stream.of(both(line, PlaceScans::sold))).toList()).toList());
-}
-}
+    private void places(Paper paper, String title, String name, List<Line<PlaceScans>> lines) {
+        if (lines.stream().allMatch(line -> line.now().sold() + line.before().sold() == 0)) {
+            table(paper, title, List.of(name, "checks", "items", "from-outside"), lines, this::place);
+        } else {
+            heading(paper, title, lines.size());
+            paper.tableOfLines(
+                    SOLD_COLUMN_SHARES,
+                    header(List.of(name, "checks", "items", "from-outside", "opened")),
+                    lines.stream()
+                            .limit(LINES_MAX)
+                            .map(line -> Stream.concat(place(line).stream(), Stream.of(both(line, PlaceScans::sold)))
+                                    .toList())
+                            .toList());
+        }
+    }
 
-private List<String> diversion(Line<Diversion> line) {
+    private List<String> diversion(Line<Diversion> line) {
         return List.of(
                 line.name(),
                 both(line, Diversion::outside),

@@ -79,17 +79,21 @@ public record MonthlyReport(
     /**
      * @param items the different items that were checked
      * @param outside the unsold items that were checked here, outside their partner's territory
- * @param sold the items that were opened here
- */
-public record PlaceScans(long checks, long items, long outside, long sold) {
+     * @param sold the items that were opened here
+     */
+    public record PlaceScans(long checks, long items, long outside, long sold) {
 
         static final PlaceScans NONE = new PlaceScans(0, 0, 0);
 
-        public PlaceScans(long checks, long items, long outside) { this(checks, items, outside, 0); }
+        public PlaceScans(long checks, long items, long outside) {
+            this(checks, items, outside, 0);
+        }
 
-static PlaceScans ofSold(long sold) { return new PlaceScans(0, 0, 0, sold); }
+        static PlaceScans ofSold(long sold) {
+            return new PlaceScans(0, 0, 0, sold);
+        }
 
-PlaceScans plus(PlaceScans more) {
+        PlaceScans plus(PlaceScans more) {
             return new PlaceScans(checks + more.checks, items + more.items, outside + more.outside, sold + more.sold);
         }
     }

@@ -1,7 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.unsealing.Seal;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
@@ -15,6 +13,7 @@ import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -177,7 +176,8 @@ class SimulatedCityQuarterIT {
                 "",
                 false,
                 ItemLabel.NONE,
-                new Verdict.Record(1, now, now, List.of()), Seal.UNWATCHED);
+                new Verdict.Record(1, now, now, List.of()),
+                Seal.UNWATCHED);
     }
 
     /** Those that have become medium or strong since the last call, also if they are weak again. */

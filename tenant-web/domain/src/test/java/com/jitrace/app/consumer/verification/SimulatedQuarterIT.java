@@ -1,7 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.unsealing.Seal;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
@@ -17,6 +15,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.Histories;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
+import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
@@ -222,7 +221,8 @@ class SimulatedQuarterIT {
                 "Gift set",
                 false,
                 ItemLabel.NONE,
-                new Verdict.Record(1, now, now, List.of()), Seal.UNWATCHED);
+                new Verdict.Record(1, now, now, List.of()),
+                Seal.UNWATCHED);
     }
 
     private static Verdict.Step step(String act, String region) {

@@ -1,7 +1,5 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.unsealing.Seal;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Cause;
@@ -10,6 +8,7 @@ import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Voices;
+import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.geo.CheckLocation;
@@ -335,7 +334,8 @@ class VerdictRulesTest {
                 "Gift set",
                 false,
                 ItemLabel.NONE,
-                record, Seal.UNWATCHED);
+                record,
+                Seal.UNWATCHED);
         return VerdictRules.of(facts, CheckLocation.named(region));
     }
 

@@ -1,8 +1,5 @@
 package com.jitrace.app.web.publicpage;
 
-import java.util.HexFormat;
-import java.util.random.RandomGenerator;
-
 import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.WebSettings;
@@ -12,7 +9,9 @@ import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Keeps a scanned hidden code in the browser, so that it is in no address that could be shared, logged or sent as a referrer; and marks the browser that opens an item. */
@@ -23,15 +22,15 @@ class HiddenCodeCookies {
     private static final Duration SCANNED_KEPT = Duration.ofHours(1);
 
     private static final String BROWSER = "jitrace-opener";
-private static final Duration BROWSER_KEPT = Duration.ofDays(400);
-private static final int SECRET_BYTES = 16;
+    private static final Duration BROWSER_KEPT = Duration.ofDays(400);
+    private static final int SECRET_BYTES = 16;
 
-private final boolean tls;
-private final RandomGenerator random;
+    private final boolean tls;
+    private final RandomGenerator random;
 
     @Inject
     HiddenCodeCookies(WebSettings settings, RandomGenerator random) {
-this.random = random;
+        this.random = random;
         this.tls = settings.tls();
     }
 
@@ -48,29 +47,33 @@ this.random = random;
     }
 
     /** What tells the browser in which an item was opened from others, or "". */
-static String browserSecret(HttpServletRequest request) {
-return value(request, BROWSER).filter(secret -> secret.matches("[0-9a-f]{32}")).orElse("");
-}
+    static String browserSecret(HttpServletRequest request) {
+        return value(request, BROWSER)
+                .filter(secret -> secret.matches("[0-9a-f]{32}"))
+                .orElse("");
+    }
 
-/** The browser gets its secret before the button, so that it is still the first one after a double tap or a lost answer. */
-void prepareBrowser(HttpServletRequest request, HttpServletResponse response) {
-if (browserSecret(request).isEmpty()) { set(response, BROWSER, newSecret(), SCANNED_KEPT); }
-}
+    /** The browser gets its secret before the button, so that it is still the first one after a double tap or a lost answer. */
+    void prepareBrowser(HttpServletRequest request, HttpServletResponse response) {
+        if (browserSecret(request).isEmpty()) {
+            set(response, BROWSER, newSecret(), SCANNED_KEPT);
+        }
+    }
 
-/** Returns its secret, which it keeps from now on. */
-String rememberBrowser(HttpServletRequest request, HttpServletResponse response) {
-String secret = browserSecret(request).isEmpty() ? newSecret() : browserSecret(request);
-set(response, BROWSER, secret, BROWSER_KEPT);
-return secret;
-}
+    /** Returns its secret, which it keeps from now on. */
+    String rememberBrowser(HttpServletRequest request, HttpServletResponse response) {
+        String secret = browserSecret(request).isEmpty() ? newSecret() : browserSecret(request);
+        set(response, BROWSER, secret, BROWSER_KEPT);
+        return secret;
+    }
 
-private String newSecret() {
-byte[] secret = new byte[SECRET_BYTES];
-random.nextBytes(secret);
-return HexFormat.of().formatHex(secret);
-}
+    private String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
 
-private static Optional<String> value(HttpServletRequest request, String name) {
+    private static Optional<String> value(HttpServletRequest request, String name) {
         return Stream.ofNullable(request.getCookies())
                 .flatMap(Stream::of)
                 .filter(cookie -> cookie.getName().equals(name))

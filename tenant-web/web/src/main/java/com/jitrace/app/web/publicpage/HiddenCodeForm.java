@@ -1,17 +1,17 @@
 package com.jitrace.app.web.publicpage;
 
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
-import com.jitrace.app.goods.code.HiddenCodeLink;
-import com.jitrace.app.consumer.hiddencode.HiddenCodeService;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.consumer.scananalysis.Visit;
 
 /** Takes a hidden code that was typed or scanned, and limits wrong ones. */
 @ApplicationScoped
@@ -33,10 +33,14 @@ public class HiddenCodeForm {
         /** The code was right, and the item's page says the rest. */
         static final Attempt DONE = new Attempt(303, "", "", "");
 
-        static Attempt refused(int status, String refusal) { return new Attempt(status, "", refusal, ""); }
+        static Attempt refused(int status, String refusal) {
+            return new Attempt(status, "", refusal, "");
+        }
 
         /** Whether the form must ask for the 13 characters, although the browser may have scanned some. */
-        public boolean doubtsScan() { return !typed.isEmpty() || !(refusal.isEmpty() || refusal.equals(UNKNOWN_CITY)); }
+        public boolean doubtsScan() {
+            return !typed.isEmpty() || !(refusal.isEmpty() || refusal.equals(UNKNOWN_CITY));
+        }
     }
 
     private final HiddenCodeService hiddenCodes;
@@ -56,8 +60,10 @@ public class HiddenCodeForm {
         if (limiter.ask(visit.address(), item.id(), "") != CodeGuessLimiter.Price.FREE) {
             return Attempt.refused(429, "voucher.wait");
         }
-        Optional<String> typed = Optional.ofNullable(request.getParameter("inner")).map(text -> text.length() <= TYPED_CHARACTERS_MAX ? text : "");
-        Optional<String> hiddenCode = typed.or(() -> HiddenCodeCookies.scanned(request, item.verdict().code()).map(SecretText::reveal));
+        Optional<String> typed = Optional.ofNullable(request.getParameter("inner"))
+                .map(text -> text.length() <= TYPED_CHARACTERS_MAX ? text : "");
+        Optional<String> hiddenCode = typed.or(
+                () -> HiddenCodeCookies.scanned(request, item.verdict().code()).map(SecretText::reveal));
         Optional<CheckLocation> location = asked.city().isPresent()
                 ? new TypedCity(asked.city().get()).area().map(CheckLocation::named)
                 : Optional.of(asked.location());
@@ -68,9 +74,13 @@ public class HiddenCodeForm {
             return new Attempt(422, "", UNKNOWN_CITY, typed.orElse(""));
         }
         return switch (hiddenCodes.use(item, hiddenCode.get(), location.get(), visit)) {
-            case HiddenCodeService.Accepted accepted -> accepted.voucher()
-                    .map(voucher -> new Attempt(200, voucher, "", ""))
-                    .orElse(item.verdict().standing().seal().watched() ? Attempt.DONE : Attempt.refused(422, "voucher.none"));
+            case HiddenCodeService.Accepted accepted ->
+                accepted.voucher()
+                        .map(voucher -> new Attempt(200, voucher, "", ""))
+                        .orElse(
+                                item.verdict().standing().seal().watched()
+                                        ? Attempt.DONE
+                                        : Attempt.refused(422, "voucher.none"));
             case HiddenCodeService.Refused.MISTYPED -> Attempt.refused(422, "m.refused.MISTYPED");
             case HiddenCodeService.Refused.WRONG_CODE -> {
                 limiter.wrong(visit.address(), item.id());

@@ -251,9 +251,11 @@ public final class ItemPage {
         return new VerdictCard(wording, asked);
     }
 
-    public SealSection sealSection() { return new SealSection(wording, brand.hasHiddenCode(), asked); }
+    public SealSection sealSection() {
+        return new SealSection(wording, brand.hasHiddenCode(), asked);
+    }
 
-public OwnerLinks owning() {
+    public OwnerLinks owning() {
         return new OwnerLinks(verdict, wording, brand.hasHiddenCode());
     }
 

@@ -94,7 +94,8 @@ public class ItemServlet extends HttpServlet {
     static Visit visit(HttpServletRequest request) {
         return Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
                 .withGuess(RegionSources.guess(request))
-                .withTap(PageRequest.tapIn(request::getParameter)).withBrowser(HiddenCodeCookies.browserSecret(request));
+                .withTap(PageRequest.tapIn(request::getParameter))
+                .withBrowser(HiddenCodeCookies.browserSecret(request));
     }
 
     private void show(PageRequest asked, HttpServletRequest request, HttpServletResponse response)

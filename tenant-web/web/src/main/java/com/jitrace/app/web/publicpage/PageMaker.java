@@ -65,24 +65,22 @@ class PageMaker {
                 sample.brand().isEmpty() ? BrandContent.NONE : content);
     }
 
-    private static boolean isScanned(ItemPage page, HttpServletRequest request) { return HiddenCodeCookies.scanned(request, page.code()).isPresent(); }
+    private static boolean isScanned(ItemPage page, HttpServletRequest request) {
+        return HiddenCodeCookies.scanned(request, page.code()).isPresent();
+    }
 
-/** The page on which an item's buyer uses its hidden code. */
+    /** The page on which an item's buyer uses its hidden code. */
     void answer(ItemPage page, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        templates.answer("voucher.jte", Map.of("page", page, "attempt", attempt, "scanned", isScanned(page, request)), request, response);
+        templates.answer(
+                "voucher.jte",
+                Map.of("page", page, "attempt", attempt, "scanned", isScanned(page, request)),
+                request,
+                response);
     }
 
     void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Content-Language", page.text().language().tag());
-        templates.answer(
-                "item.jte",
-                Map.of(
-                        "page",
-                        page,
-                        "scanned",
-                        isScanned(page, request)),
-                request,
-                response);
+        templates.answer("item.jte", Map.of("page", page, "scanned", isScanned(page, request)), request, response);
     }
 }

@@ -9,7 +9,6 @@ import com.jitrace.app.goods.catalogue.Link;
 import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.goods.code.IssuedItem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class ProductSection {
     private final Wording wording;
     private final BrandContent brand;
-    
 
     ProductSection(Wording wording, BrandContent brand) {
         this.wording = wording;
         this.brand = brand;
-        
     }
 
     public BrandLook look() {
@@ -62,8 +59,6 @@ public final class ProductSection {
     public List<VoucherOffer> offer() {
         return brand.offer().filter(any -> wording.isGoodNews()).stream().toList();
     }
-
-    
 
     /** None or one. */
     public List<Media> video() {

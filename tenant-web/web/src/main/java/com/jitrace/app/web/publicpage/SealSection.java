@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.goods.code.HiddenCodeLink;
 
 /** The button by which a buyer says that the item is opened. */
 public final class SealSection {
@@ -19,17 +19,24 @@ public final class SealSection {
 
     /** Whether the hidden code would record the item as opened. For one that is not released, it tells the brand. */
     public boolean opens() {
-        return wording.verdict().standing().seal().isIntact() && wording.verdict().state() != State.CANCELLED;
+        return wording.verdict().standing().seal().isIntact()
+                && wording.verdict().state() != State.CANCELLED;
     }
 
     /** Whether the page leads a consumer who has scanned only the outer code to the form. */
-    public boolean invitesTyping() { return opens() && hasHiddenCode && !wording.warns(); }
+    public boolean invitesTyping() {
+        return opens() && hasHiddenCode && !wording.warns();
+    }
 
     /** The address of the form, with the consumer's place if the page has one. */
     public String address() {
-        return HiddenCodeLink.PATH + wording.verdict().code() + asked.inLanguage(asked.language().tag());
+        return HiddenCodeLink.PATH
+                + wording.verdict().code()
+                + asked.inLanguage(asked.language().tag());
     }
 
     /** When and where it was opened, or "". */
-    public String opened() { return wording.opened().orElse(""); }
+    public String opened() {
+        return wording.opened().orElse("");
+    }
 }

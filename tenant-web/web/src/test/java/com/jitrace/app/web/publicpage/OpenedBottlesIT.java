@@ -1,31 +1,31 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.web.testing.ApiClient;
-import com.jitrace.app.web.rest.AtOnce;
-import com.jitrace.app.web.testing.Batch;
-import com.jitrace.app.web.testing.Body;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import jakarta.json.JsonObject;
-import com.jitrace.app.text.Language;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import java.util.regex.Pattern;
 import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AtOnce;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.text.Texts;
+import jakarta.json.JsonObject;
 import java.net.URLEncoder;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Bottles go to a silent dealer for Shantou. Drinkers open them, and strangers meet them again. */
 class OpenedBottlesIT {
@@ -42,7 +42,9 @@ class OpenedBottlesIT {
 
     private static TestPartner dealer(String name) {
         TestPartner dealer = BRAND.newPartner(name);
-        dealer.authorise(TestPartner.scope("receive", "sell").and("regions", List.of("CN-GD")).and("territory", List.of("汕头市")));
+        dealer.authorise(TestPartner.scope("receive", "sell")
+                .and("regions", List.of("CN-GD"))
+                .and("territory", List.of("汕头市")));
         return dealer;
     }
 
@@ -58,12 +60,19 @@ class OpenedBottlesIT {
     void twentyAtOnceGiveOneRecordAndOneVoucher() throws Exception {
         Batch bottles = shipped(DEALER, 1);
         BRAND.offerVouchers(bottles, "A", "B", "C");
-        List<ApiClient> table = Stream.generate(Drinker::new).limit(20).map(guest -> {
-            guest.scansCap(bottles, 0);
-            return guest.browser();
-        }).toList();
+        List<ApiClient> table = Stream.generate(Drinker::new)
+                .limit(20)
+                .map(guest -> {
+                    guest.scansCap(bottles, 0);
+                    return guest.browser();
+                })
+                .toList();
 
-        List<String> pages = AtOnce.each(table, guest -> guest.send("POST", "/h/" + bottles.code(0), "application/x-www-form-urlencoded", SHANTOU).expect(200).text());
+        List<String> pages = AtOnce.each(
+                table,
+                guest -> guest.send("POST", "/h/" + bottles.code(0), "application/x-www-form-urlencoded", SHANTOU)
+                        .expect(200)
+                        .text());
 
         assertThat(pages).allSatisfy(page -> assertThat(page).contains(bottles.ref() + "-A", " in Shantou"));
         assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("MISMATCH");
@@ -89,19 +98,29 @@ class OpenedBottlesIT {
 
         aDayPasses();
         Drinker stranger = new Drinker();
-        assertThat(stranger.opens(outer + "?lang=zh-CN")).contains(AMBER, "在广东省汕头市开封", "report-now").doesNotContain("voucher-offer");
+        assertThat(stranger.opens(outer + "?lang=zh-CN"))
+                .contains(AMBER, "在广东省汕头市开封", "report-now")
+                .doesNotContain("voucher-offer");
         assertThat(alerts(bottles)).singleElement().satisfies(alert -> {
             assertThat(alert.getString("strength")).isEqualTo("WEAK");
             assertThat(alert.toString()).contains("Checked after it was opened").doesNotContain("Golden Leaf");
         });
         assertThat(stranger.scansCap(bottles, 0)).contains(AMBER).doesNotContain("use-hidden");
-        assertThat(stranger.page(stranger.presses(form, ""))).contains(AMBER).doesNotContain(bottles.ref() + "-A", bottles.ref() + "-B");
+        assertThat(stranger.page(stranger.presses(form, "")))
+                .contains(AMBER)
+                .doesNotContain(bottles.ref() + "-A", bottles.ref() + "-B");
         assertThat(alerts(bottles).getFirst().toString()).contains("WEAK", "Golden Leaf", "opened-code-used");
         stranger.opens(outer + "?near=CN-4403");
-        assertThat(alerts(bottles).getFirst().getString("strength")).as("in another prefecture").isEqualTo("MEDIUM");
+        assertThat(alerts(bottles).getFirst().getString("strength"))
+                .as("in another prefecture")
+                .isEqualTo("MEDIUM");
 
         assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("MISMATCH");
-        assertThat(BRAND.user.post("visits/scans", Body.of("code", bottles.code(0))).object().getString("sign")).isEqualTo("OPENED");
+        assertThat(BRAND.user
+                        .post("visits/scans", Body.of("code", bottles.code(0)))
+                        .object()
+                        .getString("sign"))
+                .isEqualTo("OPENED");
     }
 
     @Test
@@ -110,7 +129,9 @@ class OpenedBottlesIT {
         IntStream.range(0, 3).forEach(index -> open(bottles, index, SHANTOU));
         aDayPasses();
         IntStream.range(0, 3).forEach(index -> new Drinker().scansCap(bottles, index));
-        assertThat(alerts(bottles)).map(alert -> alert.getString("strength")).containsExactlyInAnyOrder("WEAK", "WEAK", "MEDIUM");
+        assertThat(alerts(bottles))
+                .map(alert -> alert.getString("strength"))
+                .containsExactlyInAnyOrder("WEAK", "WEAK", "MEDIUM");
     }
 
     @Test
@@ -123,7 +144,10 @@ class OpenedBottlesIT {
         Drinker drinker = new Drinker();
         String form = drinker.opens(cap);
         drinker.opens("/h/" + bottles.code(0) + "?" + SHANTOU + "&inner=" + Drinker.hiddenCode(bottles, 0));
-        assertThat(drinker.presses(form, "inner=" + Drinker.hiddenCode(bottles, 1)).expect(422).text()).contains("not the hidden code of this item");
+        assertThat(drinker.presses(form, "inner=" + Drinker.hiddenCode(bottles, 1))
+                        .expect(422)
+                        .text())
+                .contains("not the hidden code of this item");
 
         APPLICATION.settleAndPublish();
         assertThat(bottles.state(0)).isEqualTo("OPEN");
@@ -138,9 +162,14 @@ class OpenedBottlesIT {
         assertThat(drinker.opens("/c/" + bottles.code(0))).contains("to-opened");
         String form = drinker.opens("/h/" + bottles.code(0));
         String hidden = Drinker.hiddenCode(bottles, 0);
-        assertThat(drinker.presses(form, "inner=" + hidden + "&city=Qqqq").expect(422).text()).contains("role=\"alert\"", "value=\"" + hidden);
-        assertThat(drinker.page(drinker.presses(form, "inner=" + hidden + "&city=" + URLEncoder.encode("潮南区", StandardCharsets.UTF_8))))
-                .contains(BLUE, " in Shantou, Guangdong").doesNotContain("Chaonan");
+        assertThat(drinker.presses(form, "inner=" + hidden + "&city=Qqqq")
+                        .expect(422)
+                        .text())
+                .contains("role=\"alert\"", "value=\"" + hidden);
+        assertThat(drinker.page(drinker.presses(
+                        form, "inner=" + hidden + "&city=" + URLEncoder.encode("潮南区", StandardCharsets.UTF_8))))
+                .contains(BLUE, " in Shantou, Guangdong")
+                .doesNotContain("Chaonan");
 
         assertThat(open(bottles, 1, "city=")).as("without a place").containsPattern("Opened on [^<]*\\d{4}\\.<");
         assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("MISMATCH");
@@ -156,11 +185,22 @@ class OpenedBottlesIT {
         dealer.distributor.record("receipts", bottles.all().in("CN-GD"));
         dealer.distributor.record("sales", bottles.items(1, 2).in("CN-GD"));
 
-        MonthlyReport report = BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(ReadingMonthlyReports.class).read("", Texts.in(Language.CHINESE)));
-        assertThat(report.channels().cities()).filteredOn(line -> line.name().equals("河南省郑州市")).singleElement()
-                .extracting(MonthlyReport.Line::now).isEqualTo(new MonthlyReport.PlaceScans(2, 2, 2, 2));
-        assertThat(report.channels().regions()).filteredOn(line -> line.name().equals("河南省")).map(line -> line.now().sold()).containsExactly(2L);
-        assertThat(report.partners()).filteredOn(line -> line.name().startsWith("Counted")).map(line -> line.now().sold()).containsExactly(3L);
+        MonthlyReport report = BRAND.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> APPLICATION.the(ReadingMonthlyReports.class).read("", Texts.in(Language.CHINESE)));
+        assertThat(report.channels().cities())
+                .filteredOn(line -> line.name().equals("河南省郑州市"))
+                .singleElement()
+                .extracting(MonthlyReport.Line::now)
+                .isEqualTo(new MonthlyReport.PlaceScans(2, 2, 2, 2));
+        assertThat(report.channels().regions())
+                .filteredOn(line -> line.name().equals("河南省"))
+                .map(line -> line.now().sold())
+                .containsExactly(2L);
+        assertThat(report.partners())
+                .filteredOn(line -> line.name().startsWith("Counted"))
+                .map(line -> line.now().sold())
+                .containsExactly(3L);
 
         assertThat(ReleasedCheckers.accept(bottles, 1)).isEqualTo("SOLD");
         aDayPasses();
@@ -179,7 +219,8 @@ class OpenedBottlesIT {
 
         assertThat(ReleasedCheckers.accept(bottles, 0)).isEqualTo("OPEN");
         assertThat(alerts(bottles)).isEmpty();
-        assertThat(new Drinker().opens("/c/" + bottles.code(0) + "?near=CN-4403")).as("the place of opening is no part of the channel")
+        assertThat(new Drinker().opens("/c/" + bottles.code(0) + "?near=CN-4403"))
+                .as("the place of opening is no part of the channel")
                 .contains("meant for another region", "Record of opening withdrawn");
         assertThat(open(bottles, 0, SHANTOU)).contains(BLUE, " in Shantou");
     }
@@ -189,7 +230,12 @@ class OpenedBottlesIT {
         Batch bottles = shipped(DEALER, 1);
         open(bottles, 0, SHANTOU);
         aDayPasses();
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> Sql.of("DELETE FROM unsealing WHERE ref = ?", bottles.ref()).update(session));
+        APPLICATION
+                .the(Databases.class)
+                .of(
+                        BRAND.organisation.id(),
+                        session -> Sql.of("DELETE FROM unsealing WHERE ref = ?", bottles.ref())
+                                .update(session));
         assertThat(new Drinker().opens("/c/" + bottles.code(0))).contains(AMBER, " in Shantou");
     }
 
@@ -216,11 +262,15 @@ class OpenedBottlesIT {
     }
 
     private void watch(boolean watched) {
-        assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(SealService.class).setWatched(product, watched))).isTrue();
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_ADMIN,
+                        () -> APPLICATION.the(SealService.class).setWatched(product, watched)))
+                .isTrue();
     }
 
     private static boolean withdraw(TestBrand brand, Batch bottles) {
-        return brand.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(SealService.class).withdraw(bottles.ref(), 0));
+        return brand.organisation.as(
+                Role.BRAND_ADMIN, () -> APPLICATION.the(SealService.class).withdraw(bottles.ref(), 0));
     }
 
     private static String open(Batch bottles, int index, String place) {
@@ -236,10 +286,15 @@ class OpenedBottlesIT {
 
     private static List<JsonObject> alerts(Batch bottles) {
         APPLICATION.settle();
-        return BRAND.admin.list("alerts").stream().filter(alert -> alert.toString().contains(bottles.ref())).toList();
+        return BRAND.admin.list("alerts").stream()
+                .filter(alert -> alert.toString().contains(bottles.ref()))
+                .toList();
     }
 
     private static long events(String type, Batch bottles) {
-        return Pattern.compile("\"(batch|item)\":\"" + bottles.ref()).matcher(BRAND.admin.get("events?type=" + type).expect(200).text()).results().count();
+        return Pattern.compile("\"(batch|item)\":\"" + bottles.ref())
+                .matcher(BRAND.admin.get("events?type=" + type).expect(200).text())
+                .results()
+                .count();
     }
 }

@@ -1,29 +1,28 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.chain.proof.AnswerCheck;
-import com.jitrace.app.web.testing.ApiClient;
-import com.jitrace.app.web.testing.Batch;
-import java.io.File;
-import java.nio.file.Files;
-import com.jitrace.chain.checkpoint.Genesis;
-import com.jitrace.chain.merkle.Hash;
-import java.io.IOException;
-import com.jitrace.chain.proof.LooseJsonReader;
-import com.jitrace.app.consumer.verification.Proving;
-import com.jitrace.app.web.testing.Reply;
-import com.jitrace.chain.proof.Signers;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
-import java.io.StringReader;
-import com.jitrace.chain.epoch.Succession;
-import com.jitrace.app.testing.TestApplication;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.chain.checkpoint.Genesis;
+import com.jitrace.chain.epoch.Succession;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.proof.AnswerCheck;
 import com.jitrace.chain.proof.Label;
-import java.nio.file.Path;
+import com.jitrace.chain.proof.LooseJsonReader;
+import com.jitrace.chain.proof.Signers;
 import jakarta.json.Json;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
 
 /** The two checkers that release 0.4 gave to consumers and auditors. */
 final class ReleasedCheckers {
@@ -36,22 +35,39 @@ final class ReleasedCheckers {
     /** Both must accept the answer about this item; returns its state. The browser's checker needs Node, so it runs where that is installed. */
     static String accept(Batch batch, int index) throws IOException, InterruptedException {
         TestApplication.running().settleAndPublish();
-        Reply answer = ApiClient.VISITOR.get("items/" + batch.gtin() + "/" + batch.code(index)).expect(200);
+        Reply answer = ApiClient.VISITOR
+                .get("items/" + batch.gtin() + "/" + batch.code(index))
+                .expect(200);
         Proving proving = TestApplication.running().the(Proving.class);
         Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
         AnswerCheck.check(signers, LooseJsonReader.read(answer.bytes()), new Label("", batch.code(index)));
 
         assertThat(Hash.over(Files.readAllBytes(VERIFIER)).hex())
-                .as("the verifier has changed: keep a copy of the released one for this test").isEqualTo(RELEASED_SHA256);
+                .as("the verifier has changed: keep a copy of the released one for this test")
+                .isEqualTo(RELEASED_SHA256);
         if (hasNode()) {
             Path folder = Files.createDirectories(Path.of("target/kept-answers"));
-            Path verifier = Files.copy(VERIFIER, folder.resolve("jitrace-verifier.mjs"), StandardCopyOption.REPLACE_EXISTING);
-            Path kept = Files.writeString(folder.resolve(batch.code(index) + "-" + TestApplication.running().clock().millis() + ".json"),
+            Path verifier =
+                    Files.copy(VERIFIER, folder.resolve("jitrace-verifier.mjs"), StandardCopyOption.REPLACE_EXISTING);
+            Path kept = Files.writeString(
+                    folder.resolve(batch.code(index) + "-"
+                            + TestApplication.running().clock().millis() + ".json"),
                     Json.createObjectBuilder(ApiClient.VISITOR.read("/chain/genesis"))
-                            .add("gtin", batch.gtin()).add("code", batch.code(index)).add("answer", answer.object())
-                            .add("succession", Json.createReader(new StringReader(ApiClient.VISITOR.get("/chain/succession").text())).readValue())
-                            .add("now", TestApplication.running().clock().millis()).build().toString());
-            Process node = new ProcessBuilder("node", verifier.toString(), kept.toString(), proving.chainId()).redirectErrorStream(true).start();
+                            .add("gtin", batch.gtin())
+                            .add("code", batch.code(index))
+                            .add("answer", answer.object())
+                            .add(
+                                    "succession",
+                                    Json.createReader(new StringReader(ApiClient.VISITOR
+                                                    .get("/chain/succession")
+                                                    .text()))
+                                            .readValue())
+                            .add("now", TestApplication.running().clock().millis())
+                            .build()
+                            .toString());
+            Process node = new ProcessBuilder("node", verifier.toString(), kept.toString(), proving.chainId())
+                    .redirectErrorStream(true)
+                    .start();
             String said = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(node.waitFor()).as(said).isZero();
             assertThat(said).contains("ok   journey");
@@ -60,6 +76,7 @@ final class ReleasedCheckers {
     }
 
     private static boolean hasNode() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(folder -> Files.isExecutable(Path.of(folder, "node")));
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "node")));
     }
 }

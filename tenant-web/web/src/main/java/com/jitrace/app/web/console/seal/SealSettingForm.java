@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.seal;
 
+import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import org.jspecify.annotations.Nullable;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.consumer.hiddencode.SealService;
-import com.jitrace.app.web.console.layout.Shell;
 
 /** Shows and sets whether the hidden codes of the product of {@code ?id=} mean "opened". */
 @Named
@@ -28,9 +28,13 @@ public class SealSettingForm {
         this.shell = shell;
     }
 
-    public boolean isWatched() { return seals.isWatched(here.text("id")); }
+    public boolean isWatched() {
+        return seals.isWatched(here.text("id"));
+    }
 
-    public boolean isChangeable() { return user.required().has(Role.BRAND_ADMIN); }
+    public boolean isChangeable() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
 
     public @Nullable String set(boolean watched) {
         return seals.setWatched(here.text("id"), watched)

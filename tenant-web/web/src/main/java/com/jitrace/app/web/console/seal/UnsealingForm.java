@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.seal;
 
-import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.web.console.layout.Here;
-import jakarta.inject.Inject;
-import com.jitrace.app.text.ItemNumbers;
-import jakarta.inject.Named;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import com.jitrace.app.channel.casework.ReadingCodeChecks;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.consumer.hiddencode.SealService;
-import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a brand when and where the item of {@code ?code=} was opened, and withdraws that record. */
 @Named
@@ -39,12 +39,15 @@ public class UnsealingForm {
     public String sentence() {
         if (sentence == null) {
             sentence = item().flatMap(item -> seals.findOpened(item.ref(), item.first()))
-                    .flatMap(verdict -> new Wording(verdict, shell.text()).opened()).orElse("");
+                    .flatMap(verdict -> new Wording(verdict, shell.text()).opened())
+                    .orElse("");
         }
         return sentence;
     }
 
-    public boolean isChangeable() { return user.required().has(Role.BRAND_ADMIN); }
+    public boolean isChangeable() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
 
     public @Nullable String withdraw() {
         return item().filter(item -> seals.withdraw(item.ref(), item.first())).isPresent()
