@@ -8,6 +8,7 @@ const said = selector => tidy(document.querySelector(selector)?.textContent || '
 const element = (name, textContent) => Object.assign(document.createElement(name), {textContent});
 /** What is written depends on these steps. */
 const FOUNDATION = ['code', 'state', 'journey', 'block', 'signed', 'genesis'];
+const OBSERVATIONS = ['observe', 'purchase', 'opened', 'opened-withdrawn'];
 
 export function write(words, {steps, facts, proved}) {
   if (!proved.steps || steps.some(step => FOUNDATION.includes(step.id) && step.result !== 'ok')) return;
@@ -47,10 +48,11 @@ export function compare(words, answer) {
   const {state} = document.querySelector('[data-state]').dataset, top = said('[data-state]');
   const stops = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.textContent));
   const isStep = (stop, step) => step && stop.includes(day(step.day))
-    && [step.act, step.act === 'observe' && 'purchase'].some(act => stop.startsWith(words['act.' + act]));
-  // several states share the words about a code's checks
+    && (step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]));
+  // several states share the words about a code's checks, and those about an opened item
   const doubted = answer.reasons.some(reason => reason.question === 'HISTORY' && reason.answer !== 'FITS');
-  const states = doubted ? [state, 'REPEATED'] : [state];
+  const opened = answer.reasons.some(reason => reason.id === 'status.opened');
+  const states = [state, doubted && 'REPEATED', opened && 'MISMATCH'].filter(Boolean);
   const fits = isOf(words, states, 'label', said('[data-state] .label')) && isOf(words, states, 'head', said('#headline'))
     && isOf(words, states, 'text', said('[data-state] .advice')) && said('.brand') === tidy(answer.brand || 'JiTrace')
     // the number of checks may have grown since the page was made

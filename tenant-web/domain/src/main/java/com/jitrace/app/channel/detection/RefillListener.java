@@ -1,6 +1,5 @@
 package com.jitrace.app.channel.detection;
 
-import com.google.zxing.Result;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;

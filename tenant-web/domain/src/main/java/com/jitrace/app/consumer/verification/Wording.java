@@ -134,9 +134,9 @@ public final class Wording {
     public Optional<String> opened() {
         return verdict.unsealing()
                 .map(first -> first.openedOn().isEmpty()
-                        ? text.say("note.opened")
+                        ? text.say("verdict.MISMATCH.opened.no-day.head")
                         : text.say(
-                                first.area().isEmpty() ? "note.opened-on" : "note.opened-in",
+                                first.area().isEmpty() ? "verdict.MISMATCH.opened.no-place.head" : "verdict.MISMATCH.opened.head",
                                 day(LocalDate.parse(first.openedOn())),
                                 place(first.area())));
     }
