@@ -1,12 +1,24 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
 @param com.jitrace.app.web.template.PageParts parts
 @param com.jitrace.app.web.template.LegalLinks legal
+@param boolean scanned = false
 !{var text = page.text();}
 !{var asks = page.reasonsSection().asks();}
 !{var inside = page.detailsSection().inside();}
 @template.branded(page = page, parts = parts, legal = legal, title = page.label(), content = @`
 <main class="wide">
+  !{var leads = page.sealSection().opens() && !page.warns();}
+  @if(scanned && leads)
+    @template.scanned(page, parts)
+  @endif
   @template.verdict(page)
+  @if(scanned && !leads)
+    @template.scanned(page, parts)
+  @elseif(!scanned && page.sealSection().invitesTyping())
+    <section class="card actions">
+      <p><a href="${page.sealSection().address()}" data-testid="to-opened">${text.say("voucher.opened")}</a></p>
+    </section>
+  @endif
   @template.owning(page, parts)
   @if(page.isKnown())
     @template.product(page)

@@ -4,6 +4,8 @@ import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
+import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
@@ -57,6 +59,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     static final List<String> NAMES = Stream.of(
                     LISTED,
                     Campaign.EXPORTED_TABLES,
+                    UnsealingRepository.EXPORTED_TABLES,
+                    UnsealingCheckRepository.EXPORTED_TABLES,
                     FirstLabel.EXPORTED_TABLES,
                     MonthlyReport.EXPORTED_TABLES,
                     BrandPhrases.EXPORTED_TABLES,
@@ -81,6 +85,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
             "wrapped_key",
             "token_hash",
+            "browser_hash",
             "signed_batch",
             "commit_key",
             "source_hash",

@@ -22,10 +22,13 @@ public record ShelfItem(
     public enum Sign {
         FITS,
         NOT_ISSUED,
+        /** It says nothing until a search has found its item. */
+        HIDDEN_CODE,
         RECALLED,
         LOST,
         NOT_FOR_SALE,
         COPIED,
+        OPENED,
         SOLD,
         EXPIRED,
         TESTER,
@@ -42,6 +45,8 @@ public record ShelfItem(
             return Sign.LOST;
         } else if (verdict.answerTo(Verdict.Question.HISTORY) == Verdict.Answer.DIFFERS) {
             return Sign.COPIED;
+        } else if (verdict.unsealing().isPresent()) {
+            return Sign.OPENED;
         } else if (item.way().mark() == GoodsMark.TESTER) {
             return Sign.TESTER;
         } else if (item.stage().equals(ItemState.CONSUMED)) {
@@ -59,7 +64,7 @@ public record ShelfItem(
 
     /** Testers and the parts of sets are on honest shelves too. */
     public boolean isSuspect() {
-        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART;
+        return sign != Sign.FITS && sign != Sign.TESTER && sign != Sign.PART && sign != Sign.HIDDEN_CODE;
     }
 
     /** To whom it was shipped and when, or "" for a code that is not the brand's. */

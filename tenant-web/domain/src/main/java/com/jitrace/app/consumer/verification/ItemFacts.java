@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -44,7 +45,8 @@ record ItemFacts(
         String builtInto,
         boolean supplied,
         ItemLabel label,
-        Verdict.Record record) {
+        Verdict.Record record,
+        Seal seal) {
     String status() {
         return state.status();
     }
@@ -112,6 +114,12 @@ record ItemFacts(
 
     Verdict.Standing standing() {
         return new Verdict.Standing(
-                status(), lot, history.checks(), history.regions().size(), history.firstCheck(), checksSinceSale());
+                status(),
+                lot,
+                history.checks(),
+                history.regions().size(),
+                history.firstCheck(),
+                checksSinceSale(),
+                seal);
     }
 }

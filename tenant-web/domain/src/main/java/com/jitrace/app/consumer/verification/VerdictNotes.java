@@ -25,6 +25,7 @@ final class VerdictNotes {
                 .filter(tag -> !wording.variant().key().endsWith(tag.detail())
                         && !wording.colour().equals("red"))
                 .ifPresent(tag -> notes.add(wording.why(tag)));
+        wording.opened().filter(any -> !wording.variant().isAboutSeal()).ifPresent(notes::add);
         if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
             notes.add(text.say("note.expired", wording.expiry()));
         }

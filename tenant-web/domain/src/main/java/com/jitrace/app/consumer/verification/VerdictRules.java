@@ -17,6 +17,7 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -39,6 +40,8 @@ record VerdictRules(State state, List<Reason> reasons) {
     static final String EXPIRED = "status.expired";
     static final String CONSUMED = "status.consumed";
     static final String SOLD = "status.sold";
+    static final String OPENED = "status.opened";
+    static final String OPENED_HERE = "status.opened-here";
     static final String SUPPLIED = "status.supplied";
     static final String CUSTOMER_RECALLED = "status.customer-recalled";
 
@@ -78,8 +81,18 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     static VerdictRules of(ItemFacts facts, CheckLocation location) {
         Reason issued = new Reason(Question.ISSUED, Answer.FITS, "", "");
-        List<Reason> reasons = List.of(issued, status(facts), place(facts, location), history(facts));
-        return new VerdictRules(state(facts, reasons), reasons);
+        List<Reason> reasons = new ArrayList<>(List.of(issued, status(facts), place(facts, location), history(facts)));
+        facts.seal().unsealing().ifPresent(first -> {
+            reasons.removeIf(reason -> reason.question() == Question.STATUS && reason.answer() == Answer.FITS);
+            reasons.add(new Reason(Question.STATUS, Answer.DIFFERS, OPENED, first.openedOn()));
+        });
+        return new VerdictRules(state(facts, reasons), List.copyOf(reasons));
+    }
+
+    /** Released verifiers refuse SOLD for an item without a sale, so it is a MISMATCH. */
+    private static boolean isOpenedUnsold(ItemFacts facts) {
+        return facts.status().equals(ItemState.RELEASED)
+                && facts.seal().unsealing().isPresent();
     }
 
     /** Checks the conditions in the order of {@link State}; the caller has handled mistyped and unknown codes. */
@@ -97,6 +110,7 @@ record VerdictRules(State state, List<Reason> reasons) {
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.way().isGone()
                 || isExpiredUnsold(facts)
+                || isOpenedUnsold(facts)
                 || has(reasons, Question.PLACE, Answer.DIFFERS)) {
             return State.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {

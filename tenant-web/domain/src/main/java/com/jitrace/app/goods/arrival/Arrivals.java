@@ -59,11 +59,6 @@ public record Arrivals(String table, long now, Sql silent, Sql confirmed) {
         return Set.copyOf(SILENT.texts(session));
     }
 
-    /** A query for those of these parties that are silent. */
-    public static Sql silentAmong(Collection<String> parties) {
-        return Sql.of("SELECT party_id FROM (?) silent WHERE party_id IN (?)", SILENT, parties);
-    }
-
     /** The same without reading all partners, of which a brand may have thousands. */
     public static Set<String> silentAmong(Session session, Collection<String> parties) {
         return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));

@@ -23,7 +23,7 @@ public class PartnerGoodsQueries {
 
     /** Those of these parties that record nothing. */
     public Set<String> silentAmong(Collection<String> parties) {
-        return Set.copyOf(Arrivals.silentAmong(parties).texts(session));
+        return Arrivals.silentAmong(session, parties);
     }
 
     /** By the unit's id; one without a label is left out. */

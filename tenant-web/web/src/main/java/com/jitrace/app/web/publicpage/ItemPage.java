@@ -88,7 +88,7 @@ public final class ItemPage {
     }
 
     public ProductSection productSection() {
-        return new ProductSection(wording, brand, asked);
+        return new ProductSection(wording, brand);
     }
 
     /** The address of the electronic label of its vintage or lot, or "". */
@@ -96,6 +96,10 @@ public final class ItemPage {
         return packs.electronicLabel()
                 .map(address -> address.pathIn(text.language().tag()))
                 .orElse("");
+    }
+
+    String code() {
+        return verdict.code();
     }
 
     public String state() {
@@ -245,6 +249,10 @@ public final class ItemPage {
 
     public VerdictCard card() {
         return new VerdictCard(wording, asked);
+    }
+
+    public SealSection sealSection() {
+        return new SealSection(wording, brand.hasHiddenCode(), asked);
     }
 
     public OwnerLinks owning() {

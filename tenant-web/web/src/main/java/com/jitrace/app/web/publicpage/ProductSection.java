@@ -22,12 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class ProductSection {
     private final Wording wording;
     private final BrandContent brand;
-    private final PageRequest asked;
 
-    ProductSection(Wording wording, BrandContent brand, PageRequest asked) {
+    ProductSection(Wording wording, BrandContent brand) {
         this.wording = wording;
         this.brand = brand;
-        this.asked = asked;
     }
 
     public BrandLook look() {
@@ -60,10 +58,6 @@ public final class ProductSection {
     /** None or one. */
     public List<VoucherOffer> offer() {
         return brand.offer().filter(any -> wording.isGoodNews()).stream().toList();
-    }
-
-    public String voucherAddress() {
-        return "/voucher" + asked.address().path() + "?" + asked.kept();
     }
 
     /** None or one. */

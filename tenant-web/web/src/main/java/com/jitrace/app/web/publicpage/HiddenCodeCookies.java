@@ -1,0 +1,90 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.web.security.WebSettings;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Keeps a scanned hidden code in the browser, so that it is in no address that could be shared, logged or sent as a referrer; and marks the browser that opens an item. */
+@ApplicationScoped
+class HiddenCodeCookies {
+
+    private static final String SCANNED = "jitrace-hidden";
+    private static final Duration SCANNED_KEPT = Duration.ofHours(1);
+
+    private static final String BROWSER = "jitrace-opener";
+    private static final Duration BROWSER_KEPT = Duration.ofDays(400);
+    private static final int SECRET_BYTES = 16;
+
+    private final boolean tls;
+    private final RandomGenerator random;
+
+    @Inject
+    HiddenCodeCookies(WebSettings settings, RandomGenerator random) {
+        this.random = random;
+        this.tls = settings.tls();
+    }
+
+    void keep(HiddenCodeLink link, HttpServletResponse response) {
+        set(response, SCANNED, link.code().value() + link.hiddenCode().reveal(), SCANNED_KEPT);
+    }
+
+    /** The hidden code that this browser has just scanned for this code. It may be wrong. */
+    static Optional<SecretText> scanned(HttpServletRequest request, String code) {
+        return value(request, SCANNED)
+                .flatMap(both -> HiddenCodeLink.read(HiddenCodeLink.PATH + both))
+                .filter(link -> link.code().value().equals(code))
+                .map(HiddenCodeLink::hiddenCode);
+    }
+
+    /** What tells the browser in which an item was opened from others, or "". */
+    static String browserSecret(HttpServletRequest request) {
+        return value(request, BROWSER)
+                .filter(secret -> secret.matches("[0-9a-f]{32}"))
+                .orElse("");
+    }
+
+    /** The browser gets its secret before the button, so that it is still the first one after a double tap or a lost answer. */
+    void prepareBrowser(HttpServletRequest request, HttpServletResponse response) {
+        if (browserSecret(request).isEmpty()) {
+            set(response, BROWSER, newSecret(), SCANNED_KEPT);
+        }
+    }
+
+    /** Returns its secret, which it keeps from now on. */
+    String rememberBrowser(HttpServletRequest request, HttpServletResponse response) {
+        String secret = browserSecret(request).isEmpty() ? newSecret() : browserSecret(request);
+        set(response, BROWSER, secret, BROWSER_KEPT);
+        return secret;
+    }
+
+    private String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
+    private static Optional<String> value(HttpServletRequest request, String name) {
+        return Stream.ofNullable(request.getCookies())
+                .flatMap(Stream::of)
+                .filter(cookie -> cookie.getName().equals(name))
+                .map(Cookie::getValue)
+                .findFirst();
+    }
+
+    private void set(HttpServletResponse response, String name, String value, Duration kept) {
+        response.addHeader(
+                "Set-Cookie",
+                name + "=" + value + "; Path=/; Max-Age=" + kept.toSeconds() + "; HttpOnly; SameSite=Lax"
+                        + (tls ? "; Secure" : ""));
+    }
+}
