@@ -34,7 +34,7 @@ class ItemPageTest {
         assertSays(
                 State.OPEN,
                 "Helan Estate issued this code and released the item for sale. No sale or recall is on record. Compare the item with the photo and signs below.",
-                "此码由Helan Estate发行，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
+                "此码由Helan Estate签发，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
         assertSays(
                 State.SOLD,
                 "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. That is right if you bought it then, or got it as a present. "
@@ -58,7 +58,7 @@ class ItemPageTest {
         assertSays(
                 State.NOT_RELEASED,
                 "Not released for sale. The code exists, but the brand has not released the item.",
-                "尚未放行销售。此码存在，但品牌尚未放行该商品。");
+                "尚未激活，不应销售。此码存在，但品牌尚未激活该商品。");
         assertSays(
                 State.UNKNOWN,
                 "No record of this code. Check the characters. If they match the label, no brand registered it here.",
@@ -75,7 +75,7 @@ class ItemPageTest {
                 State.MATCH,
                 "This code is registered by Helan Estate. 2 of 2 checks fit. Compare the item with the photo and "
                         + "signs below. A code can be copied, so a code alone does not prove the item.",
-                "此码由Helan Estate发行。2项核对均相符。请对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
+                "此码由Helan Estate签发。2项核对均相符。请对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
     }
 
     @Test
@@ -365,12 +365,12 @@ class ItemPageTest {
                 "status.part-held",
                 "Registered by Helan Estate. A part inside is being checked. Ask Helan Estate before you use the"
                         + " product.",
-                "此码由Helan Estate发行，内部有零件正在核查。使用产品前请咨询Helan Estate。");
+                "此码由Helan Estate签发，内部有零件正在核查。使用产品前请咨询Helan Estate。");
         says(
                 "status.part-recalled",
                 "Registered by Helan Estate. A part inside has been recalled. Ask Helan Estate before you use the"
                         + " product.",
-                "此码由Helan Estate发行，内部有零件已被召回。使用产品前请咨询Helan Estate。");
+                "此码由Helan Estate签发，内部有零件已被召回。使用产品前请咨询Helan Estate。");
     }
 
     private static void says(String detail, String english, String chinese) {

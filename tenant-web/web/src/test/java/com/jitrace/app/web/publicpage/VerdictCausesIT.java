@@ -25,7 +25,7 @@ class VerdictCausesIT {
     void oneItemGoesFromItsOrderToItsRecall() {
         Batch wine = BRAND.issued(BRAND.product("Brut"), 10);
         String item = address(wine, 2);
-        assertSays(item, "NOT_RELEASED", "Not released for sale. The code exists,", "尚未放行销售。");
+        assertSays(item, "NOT_RELEASED", "Not released for sale. The code exists,", "尚未激活，不应销售。");
 
         BRAND.admin.record("releases", wine.items(0, 4).in("FR-GES"));
         assertSays(item, "OPEN", "released the item for sale. No sale or recall", "商品已正常出厂");

@@ -22,7 +22,7 @@ class StandingWordsTest {
         assertThat(words(Language.ENGLISH))
                 .isEqualTo("5 sold (DE-HH 3, DE-BY 2), 1,400 not released, 95 at Nordlicht, 1 on the way to Nordlicht");
         assertThat(words(Language.CHINESE))
-                .isEqualTo("5件已售出（DE-HH3，DE-BY2），1,400件尚未放行，95件在Nordlicht处，1件在发往Nordlicht途中");
+                .isEqualTo("5件已售出（DE-HH3，DE-BY2），1,400件尚未激活，95件在Nordlicht处，1件在发往Nordlicht途中");
     }
 
     private static String words(Language language) {
