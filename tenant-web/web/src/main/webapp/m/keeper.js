@@ -53,8 +53,11 @@ async function adopt({secret, ...ways}) {
   return secret;
 }
 
-/** @param way passkey, sheet or none */
-export const create = async way => adopt(way === 'passkey' ? await makePasskey() : {secret: newSecret(), sheetDue: way === 'sheet'});
+export const create = () => adopt({secret: newSecret()});
+
+/** Earlier versions did not ask a sheet back, and an in-app browser never saved its file. */
+export const hasSheet = kept => kept.sheet && (!isInApp || kept.sheetDue === false);
+export const canBeRestored = kept => kept.passkey || hasSheet(kept);
 
 /** Every passkey of this site gives some secret, also one for the console. So it must have a list, or pass the caller's test. */
 export async function restoreByPasskey(ownsTheItem) {

@@ -117,9 +117,9 @@ export function save(name, blob) {
 }
 
 /** An address to pass on, with the phone's own way of sending where it has one. */
-export function sendable(url, key = 'send') {
+export function sendable(url) {
   const told = h('p.soft.small', {role: 'status'});
-  return [h('p.quote.small.noprint', {'data-testid': 'address'}, url), button(key, async () => {
+  return [h('p.quote.small.noprint', {'data-testid': 'address'}, url), button('send', async () => {
     if (navigator.share) return navigator.share({url}).catch(trouble => trouble.name === 'AbortError' || Promise.reject(trouble));
     told.textContent = say(await navigator.clipboard?.writeText(url).then(() => true, () => false) ? 'copied' : 'not-copied');
   }, '.plain'), told];

@@ -6,7 +6,8 @@ import { scanner } from '../scanner.js';
 import { about } from '../server.js';
 import { answer, aside, button, card, codeField, day, field, fold, form, h, language, link, Refusal, say, text } from '../ui.js';
 import { backingNote, disputeForm } from './dispute.js';
-import { withSecret } from './key.js';
+import { earlierKeyOffer, ownSecret } from './first-key.js';
+import { sheetOffer } from './sheet.js';
 
 export function hiddenOrRefuse(typed) {
   const inner = hiddenCode(typed);
@@ -28,6 +29,7 @@ export async function yours(screen, view) {
       backingNote(view),
       link('yours.see', '#item/' + view.code),
     ),
+    await sheetOffer(screen),
     link('messages.choose', '#messages/' + view.code, '.plain'),
   );
 }
@@ -41,9 +43,8 @@ function askTheBrand(screen, view, inner, headline, reason) {
   screen.show(answer('amber', say(headline), text('refused.' + reason)), disputeForm(screen, view, inner), reportLink(view));
 }
 
-const register = (screen, view, said) =>
-  withSecret(screen, async secret => {
-    const key = await list(secret, view);
+async function register(screen, view, said) {
+    const key = await list(await ownSecret(), view);
     const sig = await key.sign('claim', { ...moment(view), k: key.k });
     try {
       const accepted = await about(view.code, 'claims', { ...said, k: key.k, sig });
@@ -55,7 +56,7 @@ const register = (screen, view, said) =>
       if (refusal.code !== 'RECEIPT_ENDED') throw refusal;
       screen.show(answer('amber', say('claim.not-registered'), text('refused.RECEIPT_ENDED')), link('claim', '#claim/' + view.code));
     }
-  });
+}
 
 /** @param inner the hidden code, a receipt code, or "" for a key that the brand has accepted */
 export async function confirmPurchase(screen, view, inner, above) {
@@ -85,7 +86,7 @@ export async function claim(screen, code, receipt) {
   const owned = view.notClaimable === 'ALREADY_OWNED';
   if (view.notClaimable && !owned) throw new Refusal(view.notClaimable);
   if (receipt && view.sold && !owned) {
-    return confirmPurchase(screen, view, receipt, [view.state === 'RECALLED' && warnings(view), answer('blue', say('claim.receipt'))]);
+    return confirmPurchase(screen, view, receipt, [view.state === 'RECALLED' && warnings(view), answer('blue', say('claim.receipt')), await earlierKeyOffer(screen)]);
   }
 
   async function go(typed) {
@@ -106,5 +107,6 @@ export async function claim(screen, code, receipt) {
     ),
     fold('claim.scan', scanner(go)),
     fold('claim.scratched', text('claim.scratched.text'), reportLink(view)),
+    await earlierKeyOffer(screen),
   );
 }

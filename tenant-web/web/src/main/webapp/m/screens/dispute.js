@@ -3,7 +3,8 @@ import { amend, isMine, kept, list, look, product, signed } from '../owned.js';
 import { about, expecting } from '../server.js';
 import { answer, aside, button, card, codeField, day, field, form, h, link, say, text } from '../ui.js';
 import { confirmPurchase, hiddenOrRefuse, yours } from './claim.js';
-import { withSecret } from './key.js';
+import { earlierKeyOffer, ownSecret } from './first-key.js';
+import { sheetOffer } from './sheet.js';
 
 const WORDS_CHARACTERS_MAX = 1000;
 const wordsField = () => field('words', { maxlength: WORDS_CHARACTERS_MAX, rows: 4 }, 'textarea');
@@ -27,10 +28,8 @@ export function disputeForm(screen, view, known) {
   async function send(data) {
     const inner = known || hiddenOrRefuse(data.get('inner'));
     if (!known) await about(view.code, 'claims/checks', { inner });
-    await withSecret(screen, async secret => {
-      await about(view.code, 'disputes', { inner, k: (await list(secret, view)).k, words: data.get('words') });
-      screen.go('#dispute/' + view.code);
-    });
+    await about(view.code, 'disputes', { inner, k: (await list(await ownSecret(), view)).k, words: data.get('words') });
+    screen.go('#dispute/' + view.code);
   }
   return card(
     'dispute.ask',
@@ -48,7 +47,7 @@ function holder(screen, view) {
   screen.show(notice(view), card('', product(view), form('dispute.answer', send, wordsField())));
 }
 
-function pending(screen, view, k) {
+async function pending(screen, view, k) {
   async function erase() {
     await about(view.code, 'disputes/erasures', { k });
     screen.show(answer('green', say('dispute.erased')), link('items', '#items'));
@@ -57,6 +56,7 @@ function pending(screen, view, k) {
   screen.show(
     answer('blue', say('dispute.OPEN', view.brand), from && text('dispute.marked', day(from)), text('dispute.look-again')),
     card('', product(view), aside('dispute.private'), button('dispute.erase', erase, '.plain')),
+    await sheetOffer(screen),
   );
 }
 
@@ -69,5 +69,5 @@ export async function dispute(screen, code) {
   await amend(code, { disputing: stage === 'OPEN' || stage === 'ACCEPTED' });
   if (stage === 'OPEN') return pending(screen, view, k);
   if (stage === 'ACCEPTED') return confirmPurchase(screen, view, '', answer('green', say('dispute.ACCEPTED', view.brand)));
-  screen.show(stage && answer('amber', say('dispute.DECLINED', view.brand), text('dispute.DECLINED.text')), disputeForm(screen, view));
+  screen.show(stage && answer('amber', say('dispute.DECLINED', view.brand), text('dispute.DECLINED.text')), disputeForm(screen, view), await earlierKeyOffer(screen));
 }

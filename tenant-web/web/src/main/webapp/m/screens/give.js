@@ -6,6 +6,7 @@ import {allItems, amend, confirmed, flag, invite, isMine, kept, look, owning, pr
 import {about, expecting, unreachable} from '../server.js';
 import {answer, aside, button, card, chip, choice, fold, form, h, link, minute, pause, Refusal, say, sendable, square, text, worded} from '../ui.js';
 import {waiting} from './claim.js';
+import {beforeHandOver} from './sheet.js';
 
 export const ITEMS_MAX = 20;
 const OPEN_MINUTES = {together: 10, sent: 14 * 1440, present: 90 * 1440}, LOOK_MILLIS = 1000, LOOK_MILLIS_MAX = 10000;
@@ -80,7 +81,7 @@ export async function give(screen, code) {
   const {seed, notAfter, present, sequences = {}} = (await kept(code))?.invitation || {};
   const all = (await offers(seed, Object.keys(sequences))).filter(one => one.open), view = await look(code);
   if (!all.length) {
-    if (isMine(await kept(code), view)) return choose(screen, view);
+    if (isMine(await kept(code), view)) return beforeHandOver(screen, () => choose(screen, view));
     if (!seed) throw new Refusal('NOT_YOURS');
     return screen.show(answer('green', say('given'), text('given.text')), purchaseErasure(screen, code), link('items', '#items'));
   }

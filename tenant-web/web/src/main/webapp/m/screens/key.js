@@ -1,6 +1,6 @@
 /* My key: how it is kept, and a new key. */
-import { isInApp, storageLasts } from '../browser.js';
-import { addPasskey, amendKeeper, hasPasskeys, keeper, replace, unlock } from '../keeper.js';
+import { storageLasts } from '../browser.js';
+import { addPasskey, amendKeeper, canBeRestored, hasPasskeys, hasSheet, keeper, replace, unlock } from '../keeper.js';
 import { acceptance, itemKey, newSecret } from '../keys.js';
 import { allItems, amend, confirmed, flag, invite, kept as listed, list, look, owning, sync } from '../owned.js';
 import { endPush } from '../push.js';
@@ -9,8 +9,6 @@ import { removeShelf, shelfOf } from '../shelf.js';
 import { read, write } from '../store.js';
 import { answer, aside, button, card, fold, form, h, link, Refusal, say, text } from '../ui.js';
 import { sheet } from './sheet.js';
-
-export { withSecret } from './first-key.js';
 
 const MOVE_MILLIS_MAX = 5 * 60000;
 
@@ -59,9 +57,6 @@ export async function key(screen) {
   const kept = await keeper(),
     tick = (name, required) => h('label.pick', h('input', { type: 'checkbox', name, required }), say('forget.' + name));
   if (!kept) return screen.show(card('', text('key.none')), link('restore', '#restore'));
-  // earlier versions did not ask a sheet back, and an in-app browser never saved its file
-  const hasSheet = kept.sheet && (!isInApp || kept.sheetDue === false);
-  const safe = kept.passkey || hasSheet;
   screen.show(
     kept.former &&
       answer(
@@ -69,11 +64,11 @@ export async function key(screen) {
         say('renew.open'),
         button('renew.finish', () => renew(screen)),
       ),
-    !safe && answer('amber', say((await storageLasts()) ? 'key.only-here' : 'key.forgettable')),
+    !canBeRestored(kept) && answer('amber', say((await storageLasts()) ? 'key.only-here' : 'key.forgettable')),
     card(
       '',
       text(kept.passkey ? 'key.passkey' : 'key.no-passkey'),
-      text(hasSheet ? 'key.sheet' : 'key.no-sheet'),
+      text(hasSheet(kept) ? 'key.sheet' : 'key.no-sheet'),
       button('sheet.make', async () => sheet(screen, await unlock(), screen.again)),
       !kept.passkey && (await hasPasskeys()) && button('key.add-passkey', () => addPasskey().then(screen.again), '.plain'),
     ),

@@ -5,15 +5,14 @@ import {amend, confirmed, isMine, kept, list, look, product} from '../owned.js';
 import {about, expecting} from '../server.js';
 import {answer, button, card, codeField, day, field, form, h, Refusal, say, text} from '../ui.js';
 import {hiddenOrRefuse, waiting, yours} from './claim.js';
-import {withSecret} from './key.js';
+import {ownSecret} from './first-key.js';
+import {sheetOffer} from './sheet.js';
 
 async function ask(screen, view, data) {
   const inner = hiddenOrRefuse(data.get('inner'));
   await about(view.code, 'claims/checks', {inner});
-  await withSecret(screen, async secret => {
-    await about(view.code, 'recoveries', {inner, k: (await list(secret, view)).k, words: data.get('words')});
-    screen.again();
-  }, ['sheet']);
+  await about(view.code, 'recoveries', {inner, k: (await list(await ownSecret(), view)).k, words: data.get('words')});
+  screen.again();
 }
 
 async function finish(screen, view) {
@@ -35,6 +34,7 @@ export async function recover(screen, code) {
     stage === 'ANNOUNCED' && view.owner.recovery && text('recover.from', day(view.owner.recovery.from)),
     stage === 'DUE' && button('recover.finish', () => finish(screen, view)),
     stage === 'ASKED' && button('recover.cancel', () => about(code, 'recoveries/cancellations', {k}).then(screen.again), '.plain')),
+  recovering && await sheetOffer(screen),
   card('', product(view), h('ol.num', [1, 2, 3].map(step => h('li', say('recover.step.' + step, view.brand)))),
     !recovering && form('recover.go', data => ask(screen, view, data), [codeField('inner'), field('words', {maxlength: 1000, rows: 4}, 'textarea')])));
 }

@@ -5,8 +5,9 @@ import {allItems, amend, isMine, list, product, warnings} from '../owned.js';
 import {about} from '../server.js';
 import {answer, aside, button, card, h, language, link, minute, Refusal, say, text} from '../ui.js';
 import {waiting, yours} from './claim.js';
+import {earlierKeyOffer, ownSecret} from './first-key.js';
 import {isByPost, ITEMS_MAX, offers, sameNumber, watch} from './give.js';
-import {withSecret} from './key.js';
+import {beforeHandOver} from './sheet.js';
 
 const compared = ({view}) => card('', product(view), text('take.compare'), h('p.code', view.code), view.signs?.length && h('ol.num', view.signs.map(sign => h('li', sign))),
   link('item.page', `/c/${view.code}?lang=${language}`, '.plain'));
@@ -26,13 +27,15 @@ export async function take(screen, seed, ...codes) {
     else screen.show(warned, h('section.card.centre', await sameNumber(seed, all), all.map(one => product(one.view))), text(advice));
     return watch(screen, seed, all);
   }
-  const ready = () => withSecret(screen, async secret => {
+  async function accept(secret) {
     for (const {view, key, open} of all) {
       await about(view.code, 'offers/acceptances', await acceptance(view, key, open.notAfter, await list(secret, view)));
       if (!present) await amend(view.code, {taking: {route: ['#take', seed, ...codes].join('/'), notAfter, byPost, sequence: view.sequence}});
     }
     screen.again();
-  });
+  }
+  // by post, the key must last for days before it owns anything
+  const ready = () => ownSecret().then(secret => byPost ? beforeHandOver(screen, () => accept(secret)) : accept(secret));
   screen.show(warned, answer('blue', say('take.head'), text('until', minute(notAfter)), button('take.ready', ready)),
-    await Promise.all(all.map(async one => [compared(one), await careCards(one.view)])), aside('take.nothing'));
+    await Promise.all(all.map(async one => [compared(one), await careCards(one.view)])), aside('take.nothing'), await earlierKeyOffer(screen));
 }

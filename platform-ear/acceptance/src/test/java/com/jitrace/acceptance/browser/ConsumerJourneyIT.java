@@ -124,6 +124,11 @@ class ConsumerJourneyIT {
     }
 
     @Test
+    void aBuyerInWeChatRegistersInThreeScreensAndMakesTheSheetOnlyBeforeAHandOver() throws IOException {
+        new HandOverWalk(site, items).registerInThreeScreens();
+    }
+
+    @Test
     void twoPhonesScanClaimAndHandOver() throws IOException {
         new HandOverWalk(site, items).inPerson();
     }

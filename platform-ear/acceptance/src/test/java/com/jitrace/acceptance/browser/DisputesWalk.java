@@ -19,8 +19,7 @@ record DisputesWalk(FreshBrand site, ItemsForOwners items) {
                     .type("inner", bottle.hidden())
                     .tap("claim.go")
                     .type("city", "上海")
-                    .tap("place.find", "next")
-                    .keepKey("passkey");
+                    .tap("place.find", "next");
             far.sees("refused.CONTRADICTS_RECORD");
 
             items.brand().post("/api/v1/sales", "{\"codes\":[\"" + bottle.code() + "\"],\"region\":\"DE-HH\"}");
@@ -31,8 +30,7 @@ record DisputesWalk(FreshBrand site, ItemsForOwners items) {
                     .getAsString();
             buyer.open(receipt.substring(receipt.indexOf("/m/")))
                     .sees("claim.receipt")
-                    .tap("next")
-                    .keepKey("passkey");
+                    .tap("next");
             String number = buyer.sees("backing.sale").tap("yours.see").read("certificate");
             assertThat(buyer.certificate("pdf")).isNotEmptyFile();
 
@@ -54,8 +52,7 @@ record DisputesWalk(FreshBrand site, ItemsForOwners items) {
                 Desk desk = Desk.signIn(site, "brand-admin")) {
             assistant
                     .open("/m/#claim/" + bottle.code())
-                    .enterPurchase(bottle.hidden())
-                    .keepKey("passkey");
+                    .enterPurchase(bottle.hidden());
             assistant.sees("backing.word");
             buyer.open("/c/" + bottle.code())
                     .tap("bought-new")
@@ -63,8 +60,7 @@ record DisputesWalk(FreshBrand site, ItemsForOwners items) {
                     .tap("claim.go")
                     .sees("dispute.ask.word")
                     .type("words", "Receipt <b>17</b>")
-                    .tap("dispute.go")
-                    .keepKey("passkey");
+                    .tap("dispute.go");
             buyer.sees("dispute.OPEN");
 
             desk.open("disputes").click("step-MARK").isTold("The mark is sent");

@@ -87,8 +87,7 @@ class GuidePicturesIT {
                     .click();
             phone.sees("claim.scratch")
                     .type("inner", story.locator("code").innerText())
-                    .tap("claim.go", "next")
-                    .keepKey("passkey");
+                    .tap("claim.go", "next");
             phone.tap("yours.see").read("certificate");
 
             Page sheet = tour.page().context().newPage();

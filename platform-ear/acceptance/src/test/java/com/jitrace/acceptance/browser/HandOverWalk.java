@@ -24,11 +24,8 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
                 Phone second = new Phone(site, site.browser(), "en").withoutLooking()) {
             long begun = System.nanoTime();
             first.open("/m/").tap("scan.camera", "claim").sees("claim.scratch").picture("film-1");
-            first.enterPurchase(label.hidden())
-                    .tap("keep.first")
-                    .sees("keep.text")
-                    .picture("film-2");
-            first.tap("keep-passkey", "keep.go");
+            first.enterPurchase(label.hidden()).sees("yours").picture("film-2");
+            first.keepKey("passkey");
             String number = first.tap("yours.see").read("certificate");
             first.picture("film-3");
             String certificate = "{\"sha256\":\"" + sha256(first.certificate("json")) + "\"}";
@@ -46,8 +43,7 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
                     .picture("film-4");
             second.open("/m/")
                     .choose("scan.photo", first.photo())
-                    .tap("take.ready")
-                    .keepKey("none");
+                    .tap("take.ready");
             assertThat(first.read("pair")).isEqualTo(second.read("pair"));
             first.picture("film-5");
             long tapped = System.nanoTime();
@@ -91,7 +87,9 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
                     .type("inner", other.hidden())
                     .tap("claim.go")
                     .sees("claim.price-returnable")
-                    .tap("next", "yours.see", "give");
+                    .tap("next", "yours.see", "give")
+                    .sees("sheet.hand-over")
+                    .putSheetAway();
             String cancelled = seller.sees("give.last-word")
                     .tap("give.make")
                     .sees("give.scan")
@@ -100,14 +98,12 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
             buyer.open(cancelled).sees("refused.OFFER_ENDED");
             buyer.open(seller.read("address"))
                     .sees("take.head")
-                    .tap("take.ready")
-                    .keepKey("none");
+                    .tap("take.ready");
             buyer.sees("take.stay");
             seller.sees("give.money").tap("give.hand-over").sees("given");
             seller.tap("erase.purchase", "erase").sees("erase.purchase.done");
-            buyer.sees("yours")
-                    .open("/m/#give/" + one.code())
-                    .tap("how-present", "give.make")
+            buyer.sees("yours").open("/m/#give/" + one.code()).putSheetAway();
+            buyer.tap("how-present", "give.make")
                     .sees("give.card");
             seller.open(buyer.read("address")).tap("take.ready").sees("yours");
             buyer.tap("tab-items").sees("state.gone").sees("state.fine");
@@ -119,16 +115,14 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
         try (Phone seller = new Phone(site, site.browser(), "zh-CN", PhoneQuirks.WECHAT);
                 Phone buyer = new Phone(site, site.browser(), "en", PhoneQuirks.SAFARI_15);
                 Desk desk = Desk.signIn(site, "brand-admin")) {
-            String sellersSheet = registerInWeChat(seller, label);
+            registerInWeChat(seller, label);
             seller.tap("yours.see", "certificate.jwt").sees("refused.IN_APP");
             seller.tap("share").type("for", "闲鱼 7").tap("share.make").read("address");
-            String invitation = seller.open("/m/#give/" + label.code())
-                    .tap("how-sent", "give.make")
+            String sellersSheet = copySheetBeforeGiving(seller, label);
+            String invitation = seller.tap("how-sent", "give.make")
                     .sees("give.send")
                     .read("address");
-            buyer.open(invitation).tap("take.ready", "keep.first").sees("keep.text");
-            assertThat(buyer.page().getByTestId("keep-none")).hasCount(0);
-            String buyersSheet = buyer.tap("keep.go").putSheetAway();
+            String buyersSheet = buyer.open(invitation).tap("take.ready").sees("sheet.hand-over").putSheetAway();
             buyer.sees("take.by-post");
 
             restore(buyer, buyersSheet).sees("state.taking");
@@ -153,10 +147,10 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
             SealedLabel later = items.next();
             buyer.wipe()
                     .open("/m/#claim/" + later.code())
-                    .enterPurchase(later.hidden())
-                    .tap("keep.have")
+                    .tap("keep.before", "keep.have")
                     .type("secret", buyersSheet)
                     .tap("restore.go")
+                    .enterPurchase(later.hidden())
                     .sees("yours");
             assertThat(buyer.tap("tab-items").page().locator(".item .chip.green"))
                     .hasCount(2);
@@ -176,24 +170,36 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
         }
     }
 
-    /** The first try ends at the sheet, which registers nothing and makes no second secret. */
-    private static String registerInWeChat(Phone phone, SealedLabel label) throws IOException {
+    void registerInThreeScreens() throws IOException {
+        SealedLabel label = items.next();
+        try (Phone phone = new Phone(site, site.browser(), "zh-CN", PhoneQuirks.WECHAT)) {
+            registerInWeChat(phone, label);
+            copySheetBeforeGiving(phone, label);
+            phone.sees("give.last-word");
+        }
+    }
+
+    /** The hidden code, the place, and the answer with the offer of a sheet. */
+    private static void registerInWeChat(Phone phone, SealedLabel label) throws IOException {
         phone.open("/m/")
                 .choose("scan.photo", Phone.photoOf(label.link()))
                 .tap("claim")
                 .enterPurchase(label.hidden())
-                .sees("in-app.text");
-        String shown = phone.tap("in-app.stay", "keep.first", "keep.go")
+                .sees("yours")
+                .sees("key.forgettable");
+    }
+
+    /** A sheet that was only looked at does not count. */
+    private static String copySheetBeforeGiving(Phone phone, SealedLabel label) {
+        String shown = phone.open("/m/#give/" + label.code())
+                .sees("sheet.hand-over")
                 .sees("sheet.write")
                 .read("sheet");
         assertThat(phone.page().getByTestId("sheet.save")).hasCount(0);
         phone.tap("sheet.done").type("group", "saved it").tap("sheet.check").sees("refused.SHEET_GROUP");
         phone.tap("tab-key").sees("key.no-sheet");
-        String sheet = phone.open("/m/#claim/" + label.code())
-                .enterPurchase(label.hidden())
-                .putSheetAway();
+        String sheet = phone.open("/m/#give/" + label.code()).putSheetAway();
         assertThat(sheet).isEqualToIgnoringWhitespace(shown);
-        phone.sees("yours");
         return sheet;
     }
 

@@ -26,7 +26,7 @@ record OfflineShopWalk(FreshBrand site, List<String[]> labels, String language) 
                 Phone buyer = new Phone(site, site.browser(), language).withoutLooking()) {
             signIn(inspectScreens ? shop : shop.withoutLooking());
             sellOffline(shop);
-            buyer.open("/m/#claim/" + code(4)).enterPurchase(labels.get(4)[4]).keepKey("none");
+            buyer.open("/m/#claim/" + code(4)).enterPurchase(labels.get(4)[4]);
             buyer.sees("yours");
             reconnect(shop);
             handOverAndTakeBack(shop, buyer);

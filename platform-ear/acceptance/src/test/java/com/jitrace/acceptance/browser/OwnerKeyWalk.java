@@ -24,8 +24,7 @@ record OwnerKeyWalk(FreshBrand site, ItemsForOwners items) {
                     .sees("recover.go")
                     .type("inner", label.hidden())
                     .type("words", "Receipt 17")
-                    .tap("recover.go")
-                    .keepKey("passkey");
+                    .tap("recover.go");
             stranger.sees("recover.ASKED");
             desk.follow("lost keys").inBoth("recoveries").click("announce").isTold("Announced");
             items.brand().settle();
@@ -70,7 +69,13 @@ record OwnerKeyWalk(FreshBrand site, ItemsForOwners items) {
             phone.open("/m/#key")
                     .sees("key.none")
                     .page()
-                    .evaluate("import('/m/keeper.js').then(keeper => keeper.create('passkey'))");
+                    .evaluate("""
+                            navigator.credentials.create({publicKey: {
+                              challenge: new Uint8Array(32), rp: {name: 'Other'}, extensions: {prf: {}},
+                              user: {id: new Uint8Array(16), name: 'other', displayName: 'other'},
+                              pubKeyCredParams: [{type: 'public-key', alg: -7}],
+                              authenticatorSelection: {residentKey: 'required', userVerification: 'required'},
+                            }}).then(() => true)""");
             phone.wipe()
                     .tap("restore", "restore.passkey")
                     .sees("refused.EMPTY_PASSKEY")

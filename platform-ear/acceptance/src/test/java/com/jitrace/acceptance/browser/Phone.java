@@ -189,7 +189,7 @@ final class Phone implements AutoCloseable {
         return file;
     }
 
-    /** From the hidden code to the question about the key, for an item that no shop sold. */
+    /** Registers an item that no shop sold. */
     Phone enterPurchase(String hiddenCode) {
         return sees("claim.scratch")
                 .type("inner", hiddenCode.toLowerCase(Locale.ROOT))
@@ -200,10 +200,14 @@ final class Phone implements AutoCloseable {
                 .tap("next");
     }
 
-    /** Chooses passkey, sheet or none; gives the sheet's key, or "". */
+    /** Takes the offer of a sheet or a passkey that follows a registration, or none; gives the sheet's key, or "". */
     String keepKey(String way) {
-        sees("keep.before").tap("keep.first").sees("keep.text").tap("keep-" + way, "keep.go");
-        return way.equals("sheet") ? putSheetAway() : "";
+        assertThat(page.getByTestId("sheet.make")).isVisible();
+        if (way.equals("passkey")) {
+            tap("key.add-passkey");
+            assertThat(page.getByTestId("sheet.make")).isHidden();
+        }
+        return way.equals("sheet") ? tap("sheet.make").putSheetAway() : "";
     }
 
     String putSheetAway() {

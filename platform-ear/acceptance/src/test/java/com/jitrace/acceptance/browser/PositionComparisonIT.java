@@ -214,7 +214,7 @@ class PositionComparisonIT {
             assertThat(buyer.tap("next").page().locator("main")).containsText("郑州市");
             assertThat(buyer.tap("place.locate").page().locator("main")).containsText("广东省汕头市");
             Screenshots.ofPage(buyer.page(), "position-5-registering");
-            buyer.tap("next").keepKey("none");
+            buyer.tap("next");
             buyer.sees("yours");
         }
         try (BrowserContext context = at(SHENZHEN)) {

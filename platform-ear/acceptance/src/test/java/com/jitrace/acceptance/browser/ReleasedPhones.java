@@ -137,17 +137,21 @@ record ReleasedPhones(Site site, Browser browser, JsonObject owners, ShiftedCloc
         assertThat(Instant.ofEpochMilli(notAfter).truncatedTo(ChronoUnit.MINUTES))
                 .isEqualTo(printed);
 
-        taker.sees("take.head").tap("take.ready").keepKey("none");
+        taker.sees("take.head").tap("take.ready");
         // any other invitation waits for the last word of its owner, whose phone the release did not keep
-        taker.sees(text(invitation, "kind").startsWith("present") ? "yours" : "take.by-post");
+        if (text(invitation, "kind").startsWith("present")) {
+            taker.sees("yours");
+        } else {
+            taker.putSheetAway();
+            taker.sees("take.by-post");
+        }
     }
 
     void theReceiptCodeAndTheMailLinkWork() {
         try (Phone phone = newPhone()) {
             phone.open(text(owners.getAsJsonObject("receiptCode"), "path"))
                     .sees("claim.receipt")
-                    .tap("next")
-                    .keepKey("none");
+                    .tap("next");
             phone.sees("yours");
             phone.open(text(owners.getAsJsonObject("ownerMail"), "path"))
                     .tap("mail.ERASE")
