@@ -26,6 +26,6 @@
   </div>
 </header>
 ${content}
-@template.footer(text, legal)
+@template.footer(text, legal, parts)
 </body>
 </html>

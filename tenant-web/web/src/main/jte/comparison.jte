@@ -1,4 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
+@param boolean maps
 !{var text = page.text();}
 !{var place = page.place();}
 !{var words = page.placeWords();}
@@ -19,5 +20,5 @@
   @endif
   <p class="ways"><a href="${place.chooseLink()}"
       data-testid="choose-city">${text.say(place.isGiven() ? "place.correct" : "place.choose")}</a>@if(page.journeySection().isMappable())<a
-      href="${page.link("map=1")}#journey" data-testid="to-map">${text.say("journey.way")}</a>@endif</p>
+      href="${page.link("map=1")}#journey" data-testid="to-map">${text.say(maps ? "journey.way" : "journey.places")}</a>@endif</p>
 </div>

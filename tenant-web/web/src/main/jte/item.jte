@@ -6,7 +6,7 @@
 !{var inside = page.detailsSection().inside();}
 @template.branded(page = page, parts = parts, legal = legal, title = page.label(), content = @`
 <main class="wide">
-  @template.verdict(page)
+  @template.verdict(page, parts.showsMaps())
   @template.owning(page, parts)
   @if(page.isKnown())
     @template.product(page)
@@ -70,7 +70,7 @@
         @template.facts(page.journeySection().origin())
       </details>
     @endif
-    @template.journey(page)
+    @template.journey(page, parts.showsMaps())
     @template.proof(page, parts)
   </section>
   <section class="card actions">

@@ -2,6 +2,7 @@
 @param String title
 @param java.util.List<com.jitrace.app.governance.legal.LegalText> pages
 @param com.jitrace.app.web.template.LegalLinks legal
+@param com.jitrace.app.web.template.PageParts parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}">
 <head>
@@ -41,5 +42,6 @@
     <p><a href="/?lang=${text.language().tag()}">${text.say("start.title")}</a></p>
   </section>
 </main>
+<footer>@template.filings(parts)</footer>
 </body>
 </html>

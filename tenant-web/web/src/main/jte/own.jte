@@ -1,6 +1,7 @@
 @param com.jitrace.app.text.Texts text
 @param java.util.List<com.jitrace.app.web.publicpage.prooflink.ProofLinkPage> links
 @param com.jitrace.app.web.template.LegalLinks legal
+@param com.jitrace.app.web.template.PageParts parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>
@@ -55,6 +56,6 @@
     </section>
   @endfor
 </main>
-@template.footer(text, legal)
+@template.footer(text, legal, parts)
 </body>
 </html>

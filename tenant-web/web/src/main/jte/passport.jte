@@ -1,6 +1,7 @@
 @param com.jitrace.app.text.Texts text
 @param java.util.List<com.jitrace.app.web.publicpage.PassportPage> pages
 @param com.jitrace.app.web.template.LegalLinks legal
+@param com.jitrace.app.web.template.PageParts parts
 <!DOCTYPE html>
 <html lang="${text.language().tag()}" dir="${text.language().direction()}">
 <head>
@@ -80,6 +81,6 @@
     </form>
   @endfor
 </main>
-@template.footer(text, legal)
+@template.footer(text, legal, parts)
 </body>
 </html>

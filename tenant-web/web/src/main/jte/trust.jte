@@ -2,6 +2,7 @@
 @param com.jitrace.app.text.Texts text
 @param com.jitrace.app.web.publicpage.trust.TrustPage page
 @param com.jitrace.app.web.template.LegalLinks legal
+@param com.jitrace.app.web.template.PageParts parts
 !{var network = page.network();}
 <!DOCTYPE html>
 <html lang="${text.language().tag()}">
@@ -106,6 +107,6 @@
     <p>${text.say("trust.report")}</p>
   </section>
 </main>
-@template.footer(text, legal)
+@template.footer(text, legal, parts)
 </body>
 </html>

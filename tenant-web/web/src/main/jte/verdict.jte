@@ -1,4 +1,5 @@
 @param com.jitrace.app.web.publicpage.ItemPage page
+@param boolean maps
 !{var text = page.text();}
 !{var card = page.card();}
 !{var owning = page.owning();}
@@ -26,7 +27,7 @@
     <p class="note" data-testid="note">${note}</p>
   @endfor
   @if(page.isPlaceAsked())
-    @template.comparison(page)
+    @template.comparison(page, maps)
   @endif
   @if(page.state().equals("UNAVAILABLE"))
     <a class="button" href="${card.again()}" data-testid="again">${text.say("m.again")}</a>

@@ -18,6 +18,7 @@
 
   <filter><filter-name>measures</filter-name><filter-class>com.jitrace.app.web.monitoring.MeasuringRequests</filter-class></filter>
   <filter><filter-name>deadline</filter-name><filter-class>com.jitrace.app.web.monitoring.PublicDeadlineFilter</filter-class></filter>
+  <filter><filter-name>verification-file</filter-name><filter-class>com.jitrace.app.web.publicpage.VerificationFileFilter</filter-class></filter>
   <filter><filter-name>brand-domain</filter-name><filter-class>com.jitrace.app.web.publicpage.BrandDomainFilter</filter-class></filter>
   <filter><filter-name>support</filter-name><filter-class>com.jitrace.app.web.security.SupportFilter</filter-class></filter>
   <filter><filter-name>gate</filter-name><filter-class>com.jitrace.app.web.security.SecurityFilter</filter-class></filter>
@@ -25,6 +26,7 @@
   <filter><filter-name>idempotency</filter-name><filter-class>com.jitrace.app.web.security.Idempotency</filter-class></filter>
   <filter-mapping><filter-name>measures</filter-name><url-pattern>/*</url-pattern></filter-mapping>
   <filter-mapping><filter-name>deadline</filter-name><url-pattern>/*</url-pattern></filter-mapping>
+  <filter-mapping><filter-name>verification-file</filter-name><url-pattern>*.txt</url-pattern><url-pattern>*.html</url-pattern></filter-mapping>
   <filter-mapping><filter-name>brand-domain</filter-name><url-pattern>/*</url-pattern></filter-mapping>
   <filter-mapping><filter-name>support</filter-name><url-pattern>/console/*</url-pattern><url-pattern>/api/*</url-pattern></filter-mapping>
   <filter-mapping>

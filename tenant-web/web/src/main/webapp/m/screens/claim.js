@@ -44,18 +44,18 @@ function askTheBrand(screen, view, inner, headline, reason) {
 }
 
 async function register(screen, view, said) {
-    const key = await list(await ownSecret(), view);
-    const sig = await key.sign('claim', { ...moment(view), k: key.k });
-    try {
-      const accepted = await about(view.code, 'claims', { ...said, k: key.k, sig });
-      waiting(screen);
-      await amend(view.code, { disputing: false });
-      await yours(screen, await confirmed(view.code, accepted));
-    } catch (refusal) {
-      if (FOR_THE_BRAND.includes(refusal.code)) return askTheBrand(screen, view, said.inner, 'claim.not-registered', refusal.code);
-      if (refusal.code !== 'RECEIPT_ENDED') throw refusal;
-      screen.show(answer('amber', say('claim.not-registered'), text('refused.RECEIPT_ENDED')), link('claim', '#claim/' + view.code));
-    }
+  const key = await list(await ownSecret(), view);
+  const sig = await key.sign('claim', { ...moment(view), k: key.k });
+  try {
+    const accepted = await about(view.code, 'claims', { ...said, k: key.k, sig });
+    waiting(screen);
+    await amend(view.code, { disputing: false });
+    await yours(screen, await confirmed(view.code, accepted));
+  } catch (refusal) {
+    if (FOR_THE_BRAND.includes(refusal.code)) return askTheBrand(screen, view, said.inner, 'claim.not-registered', refusal.code);
+    if (refusal.code !== 'RECEIPT_ENDED') throw refusal;
+    screen.show(answer('amber', say('claim.not-registered'), text('refused.RECEIPT_ENDED')), link('claim', '#claim/' + view.code));
+  }
 }
 
 /** @param inner the hidden code, a receipt code, or "" for a key that the brand has accepted */
@@ -86,7 +86,11 @@ export async function claim(screen, code, receipt) {
   const owned = view.notClaimable === 'ALREADY_OWNED';
   if (view.notClaimable && !owned) throw new Refusal(view.notClaimable);
   if (receipt && view.sold && !owned) {
-    return confirmPurchase(screen, view, receipt, [view.state === 'RECALLED' && warnings(view), answer('blue', say('claim.receipt')), await earlierKeyOffer(screen)]);
+    return confirmPurchase(screen, view, receipt, [
+      view.state === 'RECALLED' && warnings(view),
+      answer('blue', say('claim.receipt')),
+      await earlierKeyOffer(screen),
+    ]);
   }
 
   async function go(typed) {

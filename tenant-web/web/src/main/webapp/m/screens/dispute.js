@@ -69,5 +69,9 @@ export async function dispute(screen, code) {
   await amend(code, { disputing: stage === 'OPEN' || stage === 'ACCEPTED' });
   if (stage === 'OPEN') return pending(screen, view, k);
   if (stage === 'ACCEPTED') return confirmPurchase(screen, view, '', answer('green', say('dispute.ACCEPTED', view.brand)));
-  screen.show(stage && answer('amber', say('dispute.DECLINED', view.brand), text('dispute.DECLINED.text')), disputeForm(screen, view), await earlierKeyOffer(screen));
+  screen.show(
+    stage && answer('amber', say('dispute.DECLINED', view.brand), text('dispute.DECLINED.text')),
+    disputeForm(screen, view),
+    await earlierKeyOffer(screen),
+  );
 }

@@ -50,9 +50,7 @@ record DisputesWalk(FreshBrand site, ItemsForOwners items) {
         try (Phone assistant = new Phone(site, site.browser(), "en");
                 Phone buyer = new Phone(site, site.browser(), "en");
                 Desk desk = Desk.signIn(site, "brand-admin")) {
-            assistant
-                    .open("/m/#claim/" + bottle.code())
-                    .enterPurchase(bottle.hidden());
+            assistant.open("/m/#claim/" + bottle.code()).enterPurchase(bottle.hidden());
             assistant.sees("backing.word");
             buyer.open("/c/" + bottle.code())
                     .tap("bought-new")

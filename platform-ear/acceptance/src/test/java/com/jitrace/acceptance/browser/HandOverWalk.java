@@ -41,9 +41,7 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
             first.tap("tab-items", "item", "give", "give.make")
                     .sees("give.scan")
                     .picture("film-4");
-            second.open("/m/")
-                    .choose("scan.photo", first.photo())
-                    .tap("take.ready");
+            second.open("/m/").choose("scan.photo", first.photo()).tap("take.ready");
             assertThat(first.read("pair")).isEqualTo(second.read("pair"));
             first.picture("film-5");
             long tapped = System.nanoTime();
@@ -96,15 +94,12 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
                     .read("address");
             seller.tap("give.cancel", "items-" + one.code(), "give.make");
             buyer.open(cancelled).sees("refused.OFFER_ENDED");
-            buyer.open(seller.read("address"))
-                    .sees("take.head")
-                    .tap("take.ready");
+            buyer.open(seller.read("address")).sees("take.head").tap("take.ready");
             buyer.sees("take.stay");
             seller.sees("give.money").tap("give.hand-over").sees("given");
             seller.tap("erase.purchase", "erase").sees("erase.purchase.done");
             buyer.sees("yours").open("/m/#give/" + one.code()).putSheetAway();
-            buyer.tap("how-present", "give.make")
-                    .sees("give.card");
+            buyer.tap("how-present", "give.make").sees("give.card");
             seller.open(buyer.read("address")).tap("take.ready").sees("yours");
             buyer.tap("tab-items").sees("state.gone").sees("state.fine");
         }
@@ -119,10 +114,12 @@ record HandOverWalk(FreshBrand site, ItemsForOwners items) {
             seller.tap("yours.see", "certificate.jwt").sees("refused.IN_APP");
             seller.tap("share").type("for", "闲鱼 7").tap("share.make").read("address");
             String sellersSheet = copySheetBeforeGiving(seller, label);
-            String invitation = seller.tap("how-sent", "give.make")
-                    .sees("give.send")
-                    .read("address");
-            String buyersSheet = buyer.open(invitation).tap("take.ready").sees("sheet.hand-over").putSheetAway();
+            String invitation =
+                    seller.tap("how-sent", "give.make").sees("give.send").read("address");
+            String buyersSheet = buyer.open(invitation)
+                    .tap("take.ready")
+                    .sees("sheet.hand-over")
+                    .putSheetAway();
             buyer.sees("take.by-post");
 
             restore(buyer, buyersSheet).sees("state.taking");

@@ -66,10 +66,7 @@ record OwnerKeyWalk(FreshBrand site, ItemsForOwners items) {
 
     void refuseEmptyPasskey() {
         try (Phone phone = new Phone(site, site.browser(), "en").withoutLooking()) {
-            phone.open("/m/#key")
-                    .sees("key.none")
-                    .page()
-                    .evaluate("""
+            phone.open("/m/#key").sees("key.none").page().evaluate("""
                             navigator.credentials.create({publicKey: {
                               challenge: new Uint8Array(32), rp: {name: 'Other'}, extensions: {prf: {}},
                               user: {id: new Uint8Array(16), name: 'other', displayName: 'other'},

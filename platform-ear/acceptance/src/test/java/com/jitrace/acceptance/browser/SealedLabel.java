@@ -4,7 +4,10 @@ package com.jitrace.acceptance.browser;
 record SealedLabel(String code, String link, String hidden) {
     /** Registers the item on a phone that has no key yet; see {@link Phone#keepKey} for the way and the result. */
     String claim(Phone phone, String way) {
-        String sheet = phone.open("/m/#claim/" + code).enterPurchase(hidden).sees("yours").keepKey(way);
+        String sheet = phone.open("/m/#claim/" + code)
+                .enterPurchase(hidden)
+                .sees("yours")
+                .keepKey(way);
         phone.sees("yours");
         return sheet;
     }

@@ -25,6 +25,7 @@ public class Application {
 
     private String reference;
     private String legalName;
+    private String registrationNumber;
     private String displayName;
     private String domain;
     private String prefixes;
@@ -56,6 +57,7 @@ public class Application {
         this.reference = reference;
         this.token = token;
         this.legalName = wish.legalName();
+        this.registrationNumber = wish.registrationNumber();
         this.displayName = wish.displayName();
         this.domain = wish.domain();
         this.prefixes = wish.prefixes();
@@ -104,6 +106,11 @@ public class Application {
 
     public String legalName() {
         return legalName;
+    }
+
+    /** Or "". */
+    public String registrationNumber() {
+        return registrationNumber;
     }
 
     public String displayName() {

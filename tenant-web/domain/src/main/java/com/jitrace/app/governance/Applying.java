@@ -115,6 +115,7 @@ public class Applying {
                 ? apply(
                         new BrandRequest(
                                 wish.legalName(),
+                                wish.registrationNumber(),
                                 wish.displayName(),
                                 wish.domain(),
                                 wish.prefixes(),

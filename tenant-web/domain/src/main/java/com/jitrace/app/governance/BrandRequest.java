@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.governance.legal.RegistrationNumber;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.regex.Pattern;
  * The form with which a brand applies for admission.
  *
  * @param legalName of the company
+ * @param registrationNumber of the company, or ""
  * @param displayName the name for consumers
  * @param domain the brand's own
  * @param prefixes GS1 company prefixes, separated by blanks
@@ -20,6 +22,7 @@ import java.util.regex.Pattern;
  */
 public record BrandRequest(
         String legalName,
+        String registrationNumber,
         String displayName,
         String domain,
         String prefixes,
@@ -34,6 +37,7 @@ public record BrandRequest(
 
     public BrandRequest {
         legalName = legalName.strip();
+        registrationNumber = RegistrationNumber.tidy(registrationNumber);
         displayName = displayName.strip();
         // a bare name keeps a leading "www.", because API clients publish the validation text under the name that they
         // send
@@ -51,6 +55,7 @@ public record BrandRequest(
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         require(faults, !legalName.isEmpty() && legalName.length() <= LEGAL_NAME_CHARACTERS_MAX, "apply.legal-bad");
+        RegistrationNumber.fault(registrationNumber).ifPresent(faults::add);
         require(faults, isName(displayName), "apply.name-bad");
         require(faults, domain.length() <= 240 && DomainName.isValid(domain), "apply.domain-bad");
         require(faults, arePrefixes(prefixes), "apply.prefixes-bad");

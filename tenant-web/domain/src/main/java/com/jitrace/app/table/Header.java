@@ -39,6 +39,7 @@ public enum Header implements Predicate<String> {
             "(artikel|material)(nr|nummer)",
             "ugs|referencearticle",
             "codigodearticulo"),
+    MEASURE("unit(ofmeasure)?|uom", "(计量|基本)?单位", "(mengen)?einheit", "unite(demesure)?", "unidad(demedida)?"),
     PICTURES(
             "(image|picture|photo)s?(urls?|link)?", "图片(链接|地址)?", "bild(er|url)?|fotos?", "urldelimage", "imagen(es)?"),
     NAME("name", "名称", "bezeichnung", "nom", "nombre|nome"),

@@ -123,9 +123,20 @@ public final class Texts {
     /** The text with its arguments {0}, {1}…; an unknown key is returned unchanged, so that a missing text never breaks a page. */
     public String say(String key, Object... values) {
         String text = texts.get(key);
-        if (text == null) {
-            return key;
+        return text == null ? key : fill(key, text, values);
+    }
+
+    /** The same for a text that counts the items of one product, in its {@linkplain MeasureWord unit} or with "". */
+    public String sayCounting(String unit, String key, Object... values) {
+        String text = texts.get(key);
+        if (text == null || unit.isEmpty()) {
+            return say(key, values);
         }
+        Object[] withUnit = Stream.concat(Stream.of(values), Stream.of(unit)).toArray();
+        return fill(key, MeasureWord.asPlaceholder(text, values.length), withUnit);
+    }
+
+    private String fill(String key, String text, Object[] values) {
         if (text.indexOf('{') < 0) {
             return text;
         }

@@ -62,7 +62,7 @@ class ApplyingTest {
     void aPartnerBecomesABrandWithItsPeopleAndPartnerships() {
         TestOrganisation partner = TestOrganisation.partner(APPLICATION, "Growing Trader", BRAND);
         String party = partner.party(BRAND);
-        BrandRequest wish = new BrandRequest("Grown Ltd", "Grown", "applying.example", "4711082", "", "", 10);
+        BrandRequest wish = new BrandRequest("Grown Ltd", "", "Grown", "applying.example", "4711082", "", "", 10);
         Supplier<Applying.Outcome> apply = () -> partner.as(
                 Role.DISTRIBUTOR, () -> APPLICATION.the(Applying.class).applyAsPartner(wish, Optional.empty()));
         assertThat(apply.get()).isInstanceOf(Applying.Applied.class);
@@ -194,7 +194,8 @@ class ApplyingTest {
         return APPLICATION
                 .the(Applying.class)
                 .apply(
-                        new BrandRequest(name, name, "applying.example", "4711081", "Office", "office@applying", 1_000),
+                        new BrandRequest(
+                                name, "", name, "applying.example", "4711081", "Office", "office@applying", 1_000),
                         Optional.empty());
     }
 

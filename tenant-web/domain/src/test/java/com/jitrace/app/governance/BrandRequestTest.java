@@ -25,7 +25,7 @@ class BrandRequestTest {
 
     @Test
     void everyFaultIsNamed() {
-        assertThat(new BrandRequest("", "x", "no domain", "12a", "", "Å", 0).faults())
+        assertThat(new BrandRequest("", "", "x", "no domain", "12a", "", "Å", 0).faults())
                 .containsExactly(
                         "apply.legal-bad",
                         "apply.name-bad",
@@ -52,6 +52,6 @@ class BrandRequestTest {
     }
 
     private static BrandRequest wish(String name, String domain, String prefixes) {
-        return new BrandRequest("Helan Ltd", name, domain, prefixes, "Mei", "mei@helan", 5);
+        return new BrandRequest("Helan Ltd", "", name, domain, prefixes, "Mei", "mei@helan", 5);
     }
 }

@@ -6,6 +6,7 @@ package com.jitrace.app.channel.alert;
  * @param partnerName or "" when the alert names no partner, or the brand itself
  * @param withheldName of the partner of an {@linkplain AlertFinding#uncorroborated uncorroborated} finding that nobody has taken up; otherwise ""
  * @param productName or ""
+ * @param productUnit in which its items are counted, or ""
  * @param assignee the account that works on it, or ""
  * @param decision "" while it is open; {@link #ENDED} when its cause went away
  */
@@ -15,6 +16,7 @@ public record Alert(
         String partnerName,
         String withheldName,
         String productName,
+        String productUnit,
         long openedAt,
         long changedAt,
         String assignee,

@@ -19,7 +19,8 @@ public record AlertWording(Alert alert, Texts text) {
     /** What happened, with the figures, the partner, the places and the argument of the first reason. */
     public String sentence() {
         AlertFinding.Extent extent = alert.finding().extent();
-        return text.say(
+        return text.sayCounting(
+                alert.productUnit(),
                 key("what"),
                 extent.items(),
                 extent.times(),
@@ -46,7 +47,7 @@ public record AlertWording(Alert alert, Texts text) {
         Object argument = reason.id().equals(AlertFinding.TERRITORY)
                 ? names(alert.finding().territory())
                 : argument(reason.argument());
-        return text.say("alert.reason." + reason.id(), argument, reason.argument());
+        return text.sayCounting(alert.productUnit(), "alert.reason." + reason.id(), argument, reason.argument());
     }
 
     /** The product with its lot, or "". */

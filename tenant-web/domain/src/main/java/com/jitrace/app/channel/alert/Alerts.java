@@ -167,6 +167,7 @@ public record Alerts(Session session) {
     List<Alert> where(Sql condition) {
         return Sql.of(
                         "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name,"
+                                + " COALESCE(product.unit, '') AS product_unit,"
                                 + " COALESCE(withheld.name, '') AS withheld_name FROM alert a LEFT JOIN partner withheld ON withheld.party_id = a.withheld_partner"
                                 + " LEFT JOIN partner ON partner.party_id = a.partner LEFT JOIN product ON product.id = a.product_id WHERE ?",
                         condition)
@@ -197,6 +198,7 @@ public record Alerts(Session session) {
                 row.getString("partner_name"),
                 row.getString("withheld_name"),
                 row.getString("product_name"),
+                row.getString("product_unit"),
                 row.getLong("opened_at"),
                 row.getLong("changed_at"),
                 row.getString("assignee"),

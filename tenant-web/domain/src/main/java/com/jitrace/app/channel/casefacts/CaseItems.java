@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 public record CaseItems(List<ItemLine> lines, boolean cut) {
     /** What one shipment brought of these items. */
     public record Shipped(ItemLine.Shipment shipment, int items, long cases) {
-        public String in(Texts text) {
-            return text.say("case.shipment", shipment.in(text), items, cases);
+        public String in(Texts text, String unit) {
+            return text.sayCounting(unit, "case.shipment", shipment.in(text), items, cases);
         }
     }
 

@@ -72,12 +72,13 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
 
     private void items(Paper paper) {
         CaseItems items = facts.items();
-        paper.heading(text.say("evidence.items", items.count()));
+        String unit = file.alert().productUnit();
+        paper.heading(text.sayCounting(unit, "evidence.items", items.count()));
         if (items.lines().isEmpty()) {
             paper.paragraph(text.say("case.no-items"));
             return;
         }
-        items.shipments().stream().limit(SHIPMENTS_MAX).forEach(shipped -> paper.point("•", shipped.in(text)));
+        items.shipments().stream().limit(SHIPMENTS_MAX).forEach(shipped -> paper.point("•", shipped.in(text, unit)));
         List<ItemLine> lines = items.lines().stream().limit(LINES_MAX).toList();
         boolean units = items.hasUnits();
         paper.table(
@@ -86,7 +87,8 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                 lines.stream().map(line -> cells(line, units)).toList());
         paper.note(text.say("evidence.items-how"));
         if (items.cut() || lines.size() < items.lines().size()) {
-            paper.note(text.say(
+            paper.note(text.sayCounting(
+                    unit,
                     "evidence.items-cut",
                     lines.stream().mapToInt(ItemLine::count).sum()));
         }

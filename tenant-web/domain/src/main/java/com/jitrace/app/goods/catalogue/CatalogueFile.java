@@ -38,7 +38,7 @@ final class CatalogueFile {
             cell -> cell.length() > 11 && Gtin.read(cell).isPresent());
 
     /** @param sheet only what the row says */
-    record Row(int line, Gtin gtin, ProductData sheet, String sku, List<String> pictureAddresses) {}
+    record Row(int line, Gtin gtin, ProductData sheet, String sku, String unit, List<String> pictureAddresses) {}
 
     private final FileCheck check;
     private final ShopColumns shopColumns;
@@ -113,6 +113,7 @@ final class CatalogueFile {
                 gtin.orElseThrow(),
                 ProductData.of(name, row.text("description"), attributes),
                 shopColumns.sku(row),
+                shopColumns.unit(row),
                 shopColumns.pictures(row, product));
         describe(read, product);
         return Optional.of(read);
@@ -139,6 +140,7 @@ final class CatalogueFile {
         Optional<ProductData> before = product.map(Product::sheet);
         ProductData after = before.map(row.sheet()::withTheRestOf).orElse(row.sheet());
         String sku = product.map(Product::sku).orElse("");
+        String unit = product.map(Product::unit).orElse("");
         check.row(
                 row.line(),
                 product.map(Product::isWithdrawn).orElse(true),
@@ -149,6 +151,7 @@ final class CatalogueFile {
                                 before.map(ProductData::description).orElse(""),
                                 after.description())
                         .with(ShopColumns.SKU, sku, row.sku().isEmpty() ? sku : row.sku())
+                        .with(ShopColumns.UNIT, unit, row.unit().isEmpty() ? unit : row.unit())
                         .with(
                                 ShopColumns.PICTURES,
                                 row.pictureAddresses().isEmpty()

@@ -109,8 +109,13 @@ public class DescribingProducts {
                 Optional<Versions.Change> change = versions.next(session, row.gtin(), sheet);
                 change.ifPresent(changes::add);
                 boolean newSku = !row.sku().isEmpty() && setSku(session, row.gtin(), row.sku());
-                changed +=
-                        change.isPresent() || newSku || !row.pictureAddresses().isEmpty() ? 1 : 0;
+                boolean newUnit = !row.unit().isEmpty() && setUnit(session, row.gtin(), row.unit());
+                changed += change.isPresent()
+                                || newSku
+                                || newUnit
+                                || !row.pictureAddresses().isEmpty()
+                        ? 1
+                        : 0;
             }
             fetching.start(session, rows);
             return new ListOutcome.Stored(
@@ -132,6 +137,20 @@ public class DescribingProducts {
         Optional<Product> changed =
                 Versions.product(session, gtin).filter(product -> !product.sku().equals(sku));
         changed.ifPresent(product -> product.setSku(sku));
+        return changed.isPresent();
+    }
+
+    /** Gives a stored product a unit that has no {@linkplain Product#unitFault fault}; "" removes it. False if nothing changes. */
+    public boolean setUnit(String gtin, String unit) {
+        return Gtin.read(gtin)
+                .map(read -> unitOfWork.inOwnDatabase(session -> setUnit(session, read, unit)))
+                .orElse(false);
+    }
+
+    private static boolean setUnit(Session session, Gtin gtin, String unit) {
+        Optional<Product> changed = Versions.product(session, gtin)
+                .filter(product -> !product.unit().equals(unit));
+        changed.ifPresent(product -> product.setUnit(unit));
         return changed.isPresent();
     }
 

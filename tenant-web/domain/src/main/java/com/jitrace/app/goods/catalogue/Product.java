@@ -1,11 +1,14 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.MeasureWord;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** A product (trade item) of a brand with the newest version of its data. */
 @Entity
@@ -24,6 +27,7 @@ public class Product {
     private long describedAt;
     private boolean withdrawn;
     private String sku = "";
+    private String unit = "";
 
     // only the saving of a bill of material updates this column; otherwise a product that is saved at the same moment
     // could overwrite it
@@ -82,6 +86,22 @@ public class Product {
 
     void setSku(String sku) {
         this.sku = sku;
+    }
+
+    /** The Chinese word in which staff read numbers of its items, like 瓶; or "". */
+    public String unit() {
+        return unit;
+    }
+
+    void setUnit(String unit) {
+        this.unit = unit;
+    }
+
+    /** Why this cannot be a product's unit. */
+    public static Optional<FieldFault> unitFault(String unit) {
+        return MeasureWord.isValid(unit)
+                ? Optional.empty()
+                : Optional.of(FieldFault.of("unit", "product.unit-bad", MeasureWord.CHARACTERS_MAX));
     }
 
     public String name() {

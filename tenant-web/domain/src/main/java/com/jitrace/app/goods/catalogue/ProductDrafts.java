@@ -47,20 +47,30 @@ public class ProductDrafts {
                 .findFirst();
     }
 
-    /** The SKU is the brand's own, so it is kept beside the sheet, which becomes public. */
-    public Optional<String> sku(String gtin) {
+    /** What only staff read. It is kept beside the sheet, which becomes public. */
+    public record StaffFields(String sku, String unit) {}
+
+    /** A field that the draft does not have is as in {@code published}. */
+    public StaffFields staffFields(String gtin, StaffFields published) {
+        Sql query = Sql.of(
+                "SELECT COALESCE(sku, ?) AS sku, COALESCE(unit, ?) AS unit FROM product_draft WHERE gtin = ?",
+                published.sku(),
+                published.unit(),
+                Sql.ascii(gtin));
         return databases
-                .read(
-                        user.required().organisation(),
-                        Sql.of("SELECT sku FROM product_draft WHERE gtin = ? AND sku IS NOT NULL", Sql.ascii(gtin))
-                                ::texts)
+                .read(user.required().organisation(), session -> query.list(session, StaffFields.class))
                 .stream()
-                .findFirst();
+                .findFirst()
+                .orElse(published);
     }
 
-    public void setSku(String gtin, String sku) {
+    public void setStaffFields(String gtin, StaffFields fields) {
         databases.of(user.required().organisation(), session -> {
-            Sql.of("UPDATE product_draft SET sku = ? WHERE gtin = ?", sku, Sql.ascii(gtin))
+            Sql.of(
+                            "UPDATE product_draft SET sku = ?, unit = ? WHERE gtin = ?",
+                            fields.sku(),
+                            fields.unit(),
+                            Sql.ascii(gtin))
                     .execute(session);
             return true;
         });

@@ -6,6 +6,7 @@ import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
+import com.jitrace.app.text.MeasureWord;
 import com.jitrace.app.text.Sentence;
 import java.util.HashSet;
 import java.util.List;
@@ -15,12 +16,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a catalogue's SKUs and the addresses of its pictures. A product is whole without them, so a bad value gives a note and no fault. */
+/** Reads a catalogue's SKUs, units and the addresses of its pictures. A product is whole without them, so a bad value gives a note and no fault. */
 final class ShopColumns {
     static final String SKU = "sku";
+    static final String UNIT = "measure";
     static final String PICTURES = "pictures";
     static final List<FileField> FIELDS = Stream.of(
-                    FileField.of(SKU, Header.SKU), FileField.of(PICTURES, Header.PICTURES))
+                    FileField.of(SKU, Header.SKU),
+                    FileField.of(UNIT, Header.MEASURE),
+                    FileField.of(PICTURES, Header.PICTURES))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 
@@ -48,6 +52,15 @@ final class ShopColumns {
             check.note(Sentence.of("table.sku-twice", row.line(), sku));
         }
         return sku;
+    }
+
+    /** "" if the row has none. */
+    String unit(FieldRow row) {
+        if (MeasureWord.isValid(row.text(UNIT))) {
+            return row.text(UNIT);
+        }
+        check.noteOnce(Sentence.of("table.measure-bad", MeasureWord.CHARACTERS_MAX));
+        return "";
     }
 
     /** None for a product that has pictures, because the brand may have chosen those for comparing. */

@@ -31,7 +31,7 @@ public class KnownNames {
     private static final int NAMED_BATCHES_MAX = 200;
 
     /** The product of a batch. */
-    public record BatchProduct(OrganisationId brand, String id, String name) {}
+    public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
 
     private final Databases databases;
     private final Organisations organisations;
@@ -95,7 +95,10 @@ public class KnownNames {
                         OWN_PRODUCTS,
                         List.of(),
                         () -> Catalogue.allNames()
-                                .list(session, row -> new BatchProduct(self, row.getString(1), row.getString(2)))
+                                .list(
+                                        session,
+                                        row -> new BatchProduct(
+                                                self, row.getString(1), row.getString(2), row.getString(3)))
                                 .stream()
                                 .collect(Collectors.toUnmodifiableMap(BatchProduct::id, product -> product))));
     }
@@ -104,7 +107,7 @@ public class KnownNames {
     public Map<String, BatchProduct> products(Collection<String> refs) {
         Map<String, BatchProduct> all = new HashMap<>();
         Sql query = Sql.of(
-                "SELECT b.ref, p.id, p.name FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
+                "SELECT b.ref, p.id, p.name, p.unit FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
                 refs);
         for (Party party : refs.isEmpty() ? List.<Party>of() : own()) {
             databases
@@ -114,7 +117,11 @@ public class KnownNames {
                                     session,
                                     row -> Map.entry(
                                             row.getString(1),
-                                            new BatchProduct(party.tenant(), row.getString(2), row.getString(3)))))
+                                            new BatchProduct(
+                                                    party.tenant(),
+                                                    row.getString(2),
+                                                    row.getString(3),
+                                                    row.getString(4)))))
                     .forEach(one -> all.put(one.getKey(), one.getValue()));
         }
         return all;

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.catalogue.ProductDrafts.StaffFields;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
@@ -69,17 +70,20 @@ class ProductDraftsTest {
     }
 
     @Test
-    void aDraftKeepsItsSkuApartFromTheProducts() {
+    void aDraftKeepsItsSkuAndUnitApartFromTheProducts() {
         String gtin = published().gtin();
         TEA.asBrand(() -> describing.setSku(gtin, "TEA-1"));
         TEA.asBrand(() -> describing.keepAsDraft(form(gtin, "Drafted tea"), Map.of()));
-        assertThat(TEA.asBrand(() -> drafts.sku(gtin))).isEmpty();
+        StaffFields published = new StaffFields("TEA-1", "盒");
+        assertThat(TEA.asBrand(() -> drafts.staffFields(gtin, published))).isEqualTo(published);
 
+        StaffFields drafted = new StaffFields("茶-2", "罐");
         assertThat(TEA.asBrand(() -> {
-                    drafts.setSku(gtin, "茶-2");
-                    return drafts.sku(gtin);
+                    drafts.setStaffFields(gtin, drafted);
+                    return drafts.staffFields(gtin, published);
                 }))
-                .contains("茶-2");
+                .isEqualTo(drafted);
+        assertThat(published().unit()).isEmpty();
         assertThat(published().sku()).isEqualTo("TEA-1");
     }
 }

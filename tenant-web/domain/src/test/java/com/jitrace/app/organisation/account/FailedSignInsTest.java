@@ -59,7 +59,7 @@ class FailedSignInsTest {
                 .the(Applying.class)
                 .apply(
                         new BrandRequest(
-                                "Curious Ltd", "Curious", "curious.example", "4099001", "C", "taken@guessed", 1),
+                                "Curious Ltd", "", "Curious", "curious.example", "4099001", "C", "taken@guessed", 1),
                         Optional.empty());
         assertThat(APPLICATION
                         .the(FollowingApplication.class)

@@ -243,7 +243,7 @@ class MailIT {
                 .the(Applying.class)
                 .apply(
                         new BrandRequest(
-                                "Ostwind GmbH", "Ostwind", "ostwind.example", "4099002", "Jana", "jana@post", 10),
+                                "Ostwind GmbH", "", "Ostwind", "ostwind.example", "4099002", "Jana", "jana@post", 10),
                         Recipient.read("jana@post.example", Language.ENGLISH));
         return APPLICATION
                 .the(FollowingApplication.class)

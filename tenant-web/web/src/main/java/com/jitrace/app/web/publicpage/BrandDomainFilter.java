@@ -77,6 +77,10 @@ public class BrandDomainFilter implements Filter {
         return Optional.ofNullable((ServedDomain) request.getAttribute(SecurityFilter.BRAND_DOMAIN));
     }
 
+    static String withoutPort(String host) {
+        return PORT.matcher(host).replaceFirst("");
+    }
+
     @Override
     public void doFilter(ServletRequest raw, ServletResponse rawResponse, FilterChain chain)
             throws IOException, ServletException {
@@ -86,7 +90,7 @@ public class BrandDomainFilter implements Filter {
         Optional<String> elsewhere = Optional.ofNullable(request.getHeader("Host"))
                 .filter(host -> READS.contains(request.getMethod())
                         && (isPublic(path) || !NEVER_A_LINK.matcher(path).lookingAt()))
-                .flatMap(host -> domains.find(PORT.matcher(host).replaceFirst("")))
+                .flatMap(host -> domains.find(withoutPort(host)))
                 .flatMap(domain -> ofVendor(request, path, domain)
                         .or(() -> isPublic(path)
                                 ? admit(request, path, domain).map(there -> platform + there)

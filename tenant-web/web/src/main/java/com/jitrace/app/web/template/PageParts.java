@@ -1,9 +1,11 @@
 package com.jitrace.app.web.template;
 
+import com.jitrace.app.governance.filing.Filing;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.web.security.SecurityFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Function;
 
 /** What a template needs from the server for one answer. */
@@ -12,9 +14,15 @@ public final class PageParts {
     private final StaticFiles files;
     private final Function<PackPanel, String> panels;
     private final PublicChainFacts chain;
+    private final PageRules rules;
 
     PageParts(
-            HttpServletRequest request, StaticFiles files, Function<PackPanel, String> panels, PublicChainFacts chain) {
+            HttpServletRequest request,
+            StaticFiles files,
+            Function<PackPanel, String> panels,
+            PublicChainFacts chain,
+            PageRules rules) {
+        this.rules = rules;
         this.request = request;
         this.files = files;
         this.panels = panels;
@@ -37,6 +45,14 @@ public final class PageParts {
 
     public boolean hasOneValidator() {
         return chain.hasOneValidator();
+    }
+
+    public List<Filing.FooterLine> filings() {
+        return rules.filings(request);
+    }
+
+    public boolean showsMaps() {
+        return rules.showsMaps();
     }
 
     /** SHA-256 of a file below /static, 64 hex digits. */

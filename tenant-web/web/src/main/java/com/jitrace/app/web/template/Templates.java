@@ -26,9 +26,11 @@ public class Templates {
     private final PanelRenderer panels = new PanelRenderer();
     private final PublicChainFacts chain;
     private final LegalLinks legal;
+    private final PageRules rules;
 
     @Inject
-    Templates(StaticFiles files, PublicChainFacts chain, LegalLinks legal) {
+    Templates(StaticFiles files, PublicChainFacts chain, LegalLinks legal, PageRules rules) {
+        this.rules = rules;
         this.legal = legal;
         this.files = files;
         this.chain = chain;
@@ -39,7 +41,7 @@ public class Templates {
             String template, Map<String, Object> values, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
-        PageParts parts = new PageParts(request, files, panel -> panels.html(panel, request, response), chain);
+        PageParts parts = new PageParts(request, files, panel -> panels.html(panel, request, response), chain, rules);
         parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);

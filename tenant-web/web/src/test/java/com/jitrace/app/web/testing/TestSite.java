@@ -3,6 +3,7 @@ package com.jitrace.app.web.testing;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
+import com.jitrace.app.web.publicpage.VerificationFileFilter;
 import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.security.Idempotency;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -75,6 +76,8 @@ final class TestSite {
         EnumSet<DispatcherType> requests = EnumSet.of(DispatcherType.REQUEST);
         web.addFilter(new ContainerRequests(), "/*", requests);
         web.addFilter(application.the(PublicDeadlineFilter.class), "/*", requests);
+        web.addFilter(application.the(VerificationFileFilter.class), "*.txt", requests);
+        web.addFilter(application.the(VerificationFileFilter.class), "*.html", requests);
         web.addFilter(application.the(BrandDomainFilter.class), "/*", requests);
         web.addFilter(application.the(SupportFilter.class), "/api/*", requests);
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);

@@ -13,6 +13,7 @@ import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.publicpage.VendorCodes;
+import com.jitrace.app.web.publicpage.VerificationFileFilter;
 import com.jitrace.app.web.publicpage.VoucherServlet;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
@@ -29,6 +30,7 @@ import com.jitrace.app.web.security.signin.AccountStore;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
 import com.jitrace.app.web.template.LegalLinks;
+import com.jitrace.app.web.template.PageRules;
 import com.jitrace.app.web.template.StaticFiles;
 import com.jitrace.app.web.template.Templates;
 import com.jitrace.rules.CompiledClasses;
@@ -76,7 +78,9 @@ public final class WebBeans implements Extension {
             LinkAnswers.class,
             VendorCodes.class,
             LegalLinks.class,
+            PageRules.class,
             BrandDomainFilter.class,
+            VerificationFileFilter.class,
             SupportFilter.class,
             SecurityFilter.class,
             StaticFiles.class,

@@ -25,23 +25,26 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ApplyPage {
     /** The field for each fault; others concern the whole application. */
-    private static final Map<String, String> FIELDS = Map.of(
-            "apply.legal-bad", "legal",
-            "apply.name-bad", "display",
-            "apply.name-taken", "display",
-            "apply.domain-bad", "domain",
-            "apply.prefixes-bad", "prefixes",
-            "apply.prefixes-taken", "prefixes",
-            "apply.contact-bad", "contact",
-            "team.login-bad", "login",
-            "mail.address-bad", "mail",
-            "apply.codes-bad", "codes");
+    private static final Map<String, String> FIELDS = Map.ofEntries(
+            Map.entry("apply.legal-bad", "legal"),
+            Map.entry("registration.bad", "registration"),
+            Map.entry("registration.check-bad", "registration"),
+            Map.entry("apply.name-bad", "display"),
+            Map.entry("apply.name-taken", "display"),
+            Map.entry("apply.domain-bad", "domain"),
+            Map.entry("apply.prefixes-bad", "prefixes"),
+            Map.entry("apply.prefixes-taken", "prefixes"),
+            Map.entry("apply.contact-bad", "contact"),
+            Map.entry("team.login-bad", "login"),
+            Map.entry("mail.address-bad", "mail"),
+            Map.entry("apply.codes-bad", "codes"));
 
     private final Applying applying;
     private final AnonymousRateLimits rateLimits;
     private final Shell shell;
     private final ReadInterface chain;
     private String legalName = "";
+    private String registrationNumber = "";
     private String displayName = "";
     private String domain = "";
     private String prefixes = "";
@@ -94,8 +97,8 @@ public class ApplyPage {
             mark("mail.address-bad");
             return null;
         }
-        BrandRequest wish =
-                new BrandRequest(legalName, displayName, DomainName.in(domain), prefixes, contact, login, codes);
+        BrandRequest wish = new BrandRequest(
+                legalName, registrationNumber, displayName, DomainName.in(domain), prefixes, contact, login, codes);
         Applying.Outcome outcome = isPartner() ? applying.applyAsPartner(wish, to) : applying.apply(wish, to);
         if (outcome instanceof Applying.Applied applied) {
             return shell.go("application", "application.keep") + "&key=" + applied.key();
@@ -113,6 +116,14 @@ public class ApplyPage {
                                 .map(field -> "f:" + field)
                                 .orElse(null),
                         new FacesMessage(FacesMessage.SEVERITY_ERROR, sentence, sentence));
+    }
+
+    public String getRegistrationNumber() {
+        return registrationNumber;
+    }
+
+    public void setRegistrationNumber(@Nullable String registrationNumber) {
+        this.registrationNumber = registrationNumber == null ? "" : registrationNumber;
     }
 
     public String getLegalName() {

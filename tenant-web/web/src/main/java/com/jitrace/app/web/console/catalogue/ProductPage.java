@@ -8,6 +8,7 @@ import com.jitrace.app.goods.catalogue.Link;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.catalogue.ProductDrafts.StaffFields;
 import com.jitrace.app.goods.catalogue.ProductFields;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.Translation;
@@ -68,6 +69,7 @@ public class ProductPage implements Serializable {
     private String id = "";
     private String gtin = "";
     private String sku = "";
+    private String unit = "";
     private String name = "";
     private String description = "";
     private String signs = "";
@@ -96,9 +98,11 @@ public class ProductPage implements Serializable {
         gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
         Optional<ProductData> draft = isEditing() ? drafts.find(gtin) : Optional.empty();
         drafted = draft.isPresent() ? gtin : "";
-        sku = draft.flatMap(any -> drafts.sku(gtin))
-                .or(() -> known.map(Product::sku))
-                .orElse("");
+        StaffFields stored = new StaffFields(
+                known.map(Product::sku).orElse(""), known.map(Product::unit).orElse(""));
+        StaffFields shown = draft.isPresent() ? drafts.staffFields(gtin, stored) : stored;
+        sku = shown.sku();
+        unit = shown.unit();
         draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
         if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
             gtin = describing.firstGtin();
@@ -151,7 +155,9 @@ public class ProductPage implements Serializable {
     public @Nullable String save() {
         return send(describing::take, described -> {
             drafts.discard(drafted);
-            String withoutVersion = describing.setSku(gtin, sku) ? "product.sku-saved" : "products.nothing-new";
+            boolean newUnit = describing.setUnit(gtin, unit);
+            String withoutVersion =
+                    describing.setSku(gtin, sku) || newUnit ? "product.sku-saved" : "products.nothing-new";
             return shell.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
         });
     }
@@ -160,7 +166,7 @@ public class ProductPage implements Serializable {
     public @Nullable String keep() {
         return send(describing::keepAsDraft, kept -> {
             String now = Gtin.read(gtin).orElseThrow().value();
-            drafts.setSku(now, sku);
+            drafts.setStaffFields(now, new StaffFields(sku, unit));
             if (!now.equals(drafted)) {
                 drafts.discard(drafted);
             }
@@ -175,7 +181,9 @@ public class ProductPage implements Serializable {
         boolean complete = pictures.finish() & files.finish();
         Optional<FieldFault> skuFault = catalogue.skuFault(user.required().organisation(), gtin, sku);
         skuFault.ifPresent(fault -> shell.refuseAt("sku", fault.in(shell.text())));
-        if (!complete || skuFault.isPresent()) {
+        Optional<FieldFault> unitFault = Product.unitFault(unit);
+        unitFault.ifPresent(fault -> shell.refuseAt("unit", fault.in(shell.text())));
+        if (!complete || skuFault.isPresent() || unitFault.isPresent()) {
             return null;
         }
         ProductForm draft = new ProductForm(
@@ -308,6 +316,14 @@ public class ProductPage implements Serializable {
 
     public void setGtin(@Nullable String gtin) {
         this.gtin = text(gtin);
+    }
+
+    public String getUnit() {
+        return unit;
+    }
+
+    public void setUnit(@Nullable String unit) {
+        this.unit = text(unit).strip();
     }
 
     public String getSku() {

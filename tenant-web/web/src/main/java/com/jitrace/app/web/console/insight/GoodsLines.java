@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -38,14 +39,26 @@ public class GoodsLines {
     /**
      * A row in words.
      *
+     * @param measure the product's unit, like 瓶, or ""
      * @param state issued, released, incoming, way, late, delivered, sold or another status
      * @param acts what can be recorded next, the likeliest first; separated by blanks
      * @param units the cases and pallets in which the goods arrive, in words, or ""
      */
     public record GoodsLine(
-            GoodsRow goods, String product, String state, String acts, long recalled, String units, List<String> lots) {
+            GoodsRow goods,
+            String product,
+            String measure,
+            String state,
+            String acts,
+            long recalled,
+            String units,
+            List<String> lots) {
         public GoodsGroup group() {
             return goods.group();
+        }
+
+        public String count(Texts text) {
+            return text.sayCounting(measure, "insight.items", goods.items());
         }
 
         public String allLots() {
@@ -74,6 +87,9 @@ public class GoodsLines {
                         Optional.ofNullable(products.get(row.group().ref()))
                                 .map(KnownNames.BatchProduct::name)
                                 .orElse(row.group().ref()),
+                        Optional.ofNullable(products.get(row.group().ref()))
+                                .map(KnownNames.BatchProduct::unit)
+                                .orElse(""),
                         state(row),
                         acts(row),
                         recalled.getOrDefault(row.group(), 0L),

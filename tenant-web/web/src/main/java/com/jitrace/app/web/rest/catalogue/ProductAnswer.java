@@ -13,6 +13,7 @@ public record ProductAnswer(
         String id,
         String gtin,
         Optional<String> sku,
+        Optional<String> unit,
 
         @Schema(description = "The hash of these data, as the chain has it")
         String sheetHash,
@@ -41,6 +42,7 @@ public record ProductAnswer(
                 product.id(),
                 product.gtin(),
                 Optional.of(product.sku()).filter(sku -> !sku.isEmpty()),
+                Optional.of(product.unit()).filter(unit -> !unit.isEmpty()),
                 product.sheetHash(),
                 sheet.name(),
                 sheet.description(),

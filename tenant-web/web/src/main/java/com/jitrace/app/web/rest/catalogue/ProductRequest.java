@@ -23,6 +23,9 @@ public record ProductRequest(
         @Schema(description = "Your own number for it; consumers do not see it")
         Optional<String> sku,
 
+        @Schema(description = "The Chinese measure word in which staff read numbers of its items, like 瓶")
+        Optional<String> unit,
+
         @Schema(description = "Required for a new product") Optional<String> name,
         Optional<String> description,
         @Schema(description = "By pack.attribute") Optional<Map<String, String>> attributes,

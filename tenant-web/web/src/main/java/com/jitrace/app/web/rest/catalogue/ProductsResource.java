@@ -76,7 +76,7 @@ public class ProductsResource {
 
             @Schema(
                     description =
-                            "Left out beside submissions; otherwise how many products got only an SKU or addresses of pictures")
+                            "Left out beside submissions; otherwise how many products got only an SKU, a unit or addresses of pictures")
             Optional<Integer> products,
 
             Optional<List<Note>> notes) {}
@@ -160,7 +160,7 @@ public class ProductsResource {
             operationId = "writeProduct",
             summary = "Write a product, or import a catalogue",
             description =
-                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description, sku, pictures and one for each attribute.")
+                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description, sku, unit, pictures and one for each attribute.")
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
     @APIResponse(
             responseCode = "200",
@@ -170,6 +170,11 @@ public class ProductsResource {
         if (product.sku().orElse("").length() > Product.SKU_CHARACTERS_MAX) {
             return refused("SHEET", List.of(FieldFault.of("sku", "product.sku-length", Product.SKU_CHARACTERS_MAX)));
         }
+        Optional<String> unit = product.unit().map(String::strip);
+        Optional<FieldFault> unitFault = unit.flatMap(Product::unitFault);
+        if (unitFault.isPresent()) {
+            return refused("SHEET", List.of(unitFault.get()));
+        }
         ProductForm form = product.over(
                 describing.published(product.gtin()), SentFields.of(request).nulls());
         return switch (describing.take(form, product.translationsByLanguage())) {
@@ -177,9 +182,11 @@ public class ProductsResource {
                 boolean newSku = product.sku()
                         .map(sku -> describing.setSku(product.gtin(), sku))
                         .orElse(false);
+                boolean newUnit = unit.map(word -> describing.setUnit(product.gtin(), word))
+                        .orElse(false);
                 yield taken(
                         described.outboxId() == 0 ? List.of() : List.of(described.outboxId()),
-                        newSku ? 1 : 0,
+                        newSku || newUnit ? 1 : 0,
                         List.of());
             }
             case DescribingProducts.Faulty faulty -> refused("SHEET", faulty.problems());

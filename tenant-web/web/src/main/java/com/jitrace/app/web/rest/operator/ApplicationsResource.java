@@ -46,6 +46,10 @@ public class ApplicationsResource {
 
     public record ApplicationRequest(
             @Schema(description = "Of the company") String legalName,
+
+            @Schema(description = "Of the company. A unified social credit code must have the right check character")
+            Optional<String> registrationNumber,
+
             @Schema(description = "The name for consumers") String displayName,
             @Schema(description = "The brand's own") String domain,
 
@@ -97,6 +101,7 @@ public class ApplicationsResource {
             String id,
             String reference,
             String legalName,
+            Optional<String> registrationNumber,
             String displayName,
             String domain,
 
@@ -119,6 +124,7 @@ public class ApplicationsResource {
                     one.id(),
                     one.reference(),
                     one.legalName(),
+                    Optional.of(one.registrationNumber()).filter(number -> !number.isEmpty()),
                     one.displayName(),
                     one.domain(),
                     one.prefixes(),
@@ -173,6 +179,7 @@ public class ApplicationsResource {
         Applying.Outcome outcome = applying.apply(
                 new BrandRequest(
                         request.legalName(),
+                        request.registrationNumber().orElse(""),
                         request.displayName(),
                         request.domain(),
                         request.prefixes(),

@@ -33,14 +33,21 @@ class AdmissionsRestIT {
                 .and("contact", "Anna")
                 .and("login", "rest-mill")
                 .and("codes", 500);
-        JsonObject receipt =
-                ApiClient.VISITOR.post("applications", application).expect(201).object();
+        assertThat(ApiClient.VISITOR
+                        .post("applications", application.and("registrationNumber", "91350200MA2YJ1XR9H"))
+                        .faults())
+                .containsExactly("registration.check-bad");
+        JsonObject receipt = ApiClient.VISITOR
+                .post("applications", application.and("registrationNumber", "91350200ma2yj1xr9g"))
+                .expect(201)
+                .object();
         String own = "applications/keys/" + receipt.getString("key");
         assertThat(ApiClient.VISITOR.read(own).getString("stage")).isEqualTo("RECEIVED");
 
         JsonObject listed = row("applications", "reference", receipt.getString("reference"));
-        assertThat(Stream.of("legalName", "displayName", "domain").map(listed::getString))
-                .containsExactly("Rest Mill Ltd", "Rest Mill", "rest-mill.example");
+        assertThat(Stream.of("legalName", "registrationNumber", "displayName", "domain")
+                        .map(listed::getString))
+                .containsExactly("Rest Mill Ltd", "91350200MA2YJ1XR9G", "Rest Mill", "rest-mill.example");
         String path = "applications/" + listed.getString("id");
         assertThat(OPERATOR.post(path + "/proposals", licence(500).and("licenceSeen", true))
                         .problem(422))

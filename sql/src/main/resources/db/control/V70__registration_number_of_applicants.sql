@@ -1,0 +1,1 @@
+ALTER TABLE application ADD COLUMN registration_number VARCHAR(40) NOT NULL DEFAULT '';

@@ -1,0 +1,115 @@
+package com.jitrace.app.governance.filing;
+
+import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lets operators change what the platform's domain shows, and a brand's administrator what each of its validated domains shows. Anybody may read
+ * it. Each change returns its faults.
+ */
+@ApplicationScoped
+public class FilingService {
+    /** Stands for the platform's domain, whose name is a setting. */
+    public static final String PLATFORM = "";
+
+    static final int FILES_MAX = 20;
+
+    private static final List<FieldFault> NOT_OWN = List.of(FieldFault.of("", "filing.not-own"));
+
+    private final FilingRepository filings;
+    private final ServedDomains domains;
+    private final UnitOfWork unitOfWork;
+    private final SecurityLog log;
+
+    @Inject
+    FilingService(FilingRepository filings, ServedDomains domains, UnitOfWork unitOfWork, SecurityLog log) {
+        this.filings = filings;
+        this.domains = domains;
+        this.unitOfWork = unitOfWork;
+        this.log = log;
+    }
+
+    public List<Filing.FooterLine> footer(String domain) {
+        return filings.filing(domain).withBlockchainOf(filings.filing(PLATFORM)).lines();
+    }
+
+    public Optional<VerificationFile> file(String domain, String name) {
+        return filings.files(domain).stream()
+                .filter(file -> file.name().equals(name))
+                .findFirst();
+    }
+
+    /** What a domain shows. */
+    public record DomainEntries(Filing filing, List<VerificationFile> files) {}
+
+    /** As stored now, for editing; empty if the user may not change this domain. */
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
+    public Optional<DomainEntries> entries(String domain) {
+        if (!isOwn(domain)) {
+            return Optional.empty();
+        }
+        filings.refresh();
+        return Optional.of(new DomainEntries(filings.filing(domain), filings.files(domain)));
+    }
+
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
+    public List<FieldFault> save(String domain, Filing filing) {
+        return change(domain, "footer", filing.faults(), () -> filings.save(domain, filing));
+    }
+
+    /** Replaces a file of the same name. */
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
+    public List<FieldFault> addFile(String domain, VerificationFile file) {
+        filings.refresh();
+        boolean full = filings.files(domain).size() >= FILES_MAX
+                && file(domain, file.name()).isEmpty();
+        return change(
+                domain,
+                "+" + file.name(),
+                full ? List.of(FieldFault.of("", "filing.too-many-files", FILES_MAX)) : file.faults(),
+                () -> filings.save(domain, file));
+    }
+
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
+    public List<FieldFault> removeFile(String domain, String name) {
+        filings.refresh();
+        return change(
+                domain,
+                "-" + name,
+                file(domain, name).isPresent() ? List.of() : List.of(FieldFault.of("", "filing.no-such-file")),
+                () -> filings.deleteFile(domain, name));
+    }
+
+    private List<FieldFault> change(String domain, String what, List<FieldFault> faults, Runnable store) {
+        if (!isOwn(domain)) {
+            return NOT_OWN;
+        }
+        if (faults.isEmpty()) {
+            Caller.requireRecentFactor();
+            store.run();
+            log.record(unitOfWork.user(), SecurityEvent.Kind.LEGAL_PAGE, (domain + " " + what).strip());
+        }
+        return faults;
+    }
+
+    private boolean isOwn(String domain) {
+        SignedIn who = unitOfWork.user();
+        return domain.equals(PLATFORM)
+                ? who.has(Role.OPERATOR)
+                : domains.find(domain)
+                        .filter(served ->
+                                served.name().equals(domain) && served.brand().equals(who.organisation()))
+                        .isPresent();
+    }
+}

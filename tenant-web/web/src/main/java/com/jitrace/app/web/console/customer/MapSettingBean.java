@@ -1,0 +1,28 @@
+package com.jitrace.app.web.console.customer;
+
+import com.jitrace.app.governance.legal.MapSettingService;
+import com.jitrace.app.web.console.form.ListMessages;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The operators' switch for maps. */
+@Named
+@RequestScoped
+public class MapSettingBean {
+    private final MapSettingService maps;
+    private final ListMessages messages;
+
+    @Inject
+    MapSettingBean(MapSettingService maps, ListMessages messages) {
+        this.maps = maps;
+        this.messages = messages;
+    }
+
+    public @Nullable String showMaps(String shown) {
+        maps.show(Boolean.parseBoolean(shown));
+        return messages.tell("legal", "legal.saved", List.of());
+    }
+}
