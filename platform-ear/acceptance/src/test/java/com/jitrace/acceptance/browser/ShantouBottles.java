@@ -14,7 +14,7 @@ record ShantouBottles(String dealer, Deque<SealedLabel> unused) {
 
     static ShantouBottles ship(FreshBrand site) throws IOException {
         OrganisationClient brand = new OrganisationClient(site, site.apiKey("brand-admin"));
-        Team dealer = site.brand().bringPartner("汕头金叶酒业");
+        Team dealer = site.brand().bringPartner("Jinye Liquor");
         String party = site.brand().party(dealer);
         Instant now = Instant.now();
         brand.post("/api/v1/partners/" + party + "/authorisations", """
