@@ -4,6 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.jitrace.acceptance.FreshBrand;
 import com.jitrace.acceptance.Screenshots;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +22,10 @@ class MainlandIT {
     private static final String CREDIT_CODE = "91350200MA2YJ1XR9G";
     private static final String ICP = "京ICP备12345678号-1";
     private static final String FILE = "MP_verify_Ab12Cd34.txt";
-    private static final int DIVERTED_BOTTLES = 6;
+    private static final int DIVERTED_BOTTLES = 8;
+
+    /** The checks of a headless browser are not counted. */
+    private static final String PHONE = "Mozilla/5.0 (Linux; Android 14; wv) Mobile MicroMessenger/8.0.49";
 
     @RegisterExtension
     static final FreshBrand site = new FreshBrand();
@@ -132,9 +137,11 @@ class MainlandIT {
 
     private static void readInShanghai() {
         for (int bottle = 0; bottle < DIVERTED_BOTTLES; bottle++) {
-            try (Desk consumer = Desk.stranger(site, "/")) {
-                Page page = visit(consumer, bottles.next().link() + "?lang=zh-CN&region=CN-SH");
-                consumer.click("to-map");
+            try (BrowserContext phone =
+                    site.newContext(site.browser(), new Browser.NewContextOptions().setUserAgent(PHONE))) {
+                Page page = phone.newPage();
+                page.navigate(bottles.next().link() + "?lang=zh-CN&region=CN-SH");
+                page.getByTestId("to-map").click();
                 assertThat(page.getByTestId("legend")).containsText("最后一次GPS记录：广东省揭阳市");
                 assertThat(page.getByTestId("map")).hasCount(0);
                 Screenshots.ofPage(page, "mainland-4-item");
