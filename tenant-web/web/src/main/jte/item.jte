@@ -11,7 +11,7 @@
   @if(scanned && leads)
     @template.scanned(page, parts)
   @endif
-  @template.verdict(page)
+  @template.verdict(page, parts.showsMaps())
   @if(scanned && !leads)
     @template.scanned(page, parts)
   @elseif(!scanned && page.sealSection().invitesTyping())
@@ -82,7 +82,7 @@
         @template.facts(page.journeySection().origin())
       </details>
     @endif
-    @template.journey(page)
+    @template.journey(page, parts.showsMaps())
     @template.proof(page, parts)
   </section>
   <section class="card actions">
