@@ -136,7 +136,9 @@ public final class Wording {
                 .map(first -> first.openedOn().isEmpty()
                         ? text.say("verdict.MISMATCH.opened.no-day.head")
                         : text.say(
-                                first.area().isEmpty() ? "verdict.MISMATCH.opened.no-place.head" : "verdict.MISMATCH.opened.head",
+                                first.area().isEmpty()
+                                        ? "verdict.MISMATCH.opened.no-place.head"
+                                        : "verdict.MISMATCH.opened.head",
                                 day(LocalDate.parse(first.openedOn())),
                                 place(first.area())));
     }

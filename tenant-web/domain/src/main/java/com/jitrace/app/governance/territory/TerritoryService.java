@@ -187,7 +187,9 @@ public class TerritoryService {
         if (partners.isPartner(self, party)) {
             return Optional.of(self);
         }
-        return Optional.of(party).filter(id -> id.matches("[0-9a-f]{32}")).flatMap(organisations::partyById)
+        return Optional.of(party)
+                .filter(id -> id.matches("[0-9a-f]{32}"))
+                .flatMap(organisations::partyById)
                 .filter(found ->
                         found.organisation().equals(self) && !found.tenant().equals(self))
                 .map(Party::tenant);

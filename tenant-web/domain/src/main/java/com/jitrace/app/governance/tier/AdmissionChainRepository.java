@@ -35,7 +35,7 @@ class AdmissionChainRepository {
     private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
- private final Session session;
+    private final Session session;
     private final Commitments commitments;
     private final Outbox outbox;
     private final Events events;
@@ -72,7 +72,7 @@ class AdmissionChainRepository {
             statements.addAll(some);
             submissions.add(add(patron, statements));
         }
-        announce( change.added());
+        announce(change.added());
         return submissions;
     }
 
@@ -87,8 +87,7 @@ class AdmissionChainRepository {
                 statements);
     }
 
-    private Map<String, Admit> admissions(
-            Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+    private Map<String, Admit> admissions(Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = new HashMap<>();
         List<Opening> names = new ArrayList<>();
         for (NewPartner partner : added) {
@@ -126,7 +125,7 @@ class AdmissionChainRepository {
     }
 
     /** A file gets one entry of the security log, which thousands would make unreadable. */
-    private void announce( List<NewPartner> added) {
+    private void announce(List<NewPartner> added) {
         added.stream()
                 .filter(partner -> partner.preset() == Preset.WORKSHOP)
                 .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));

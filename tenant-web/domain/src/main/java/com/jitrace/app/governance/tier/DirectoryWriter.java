@@ -78,23 +78,25 @@ class DirectoryWriter {
         Map<String, AdmissionKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
             partner.organisation()
-                    .ifPresent(
-                            id -> keys.put(partner.party(), unitOfWork.inDatabaseOf(id, session -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
+                    .ifPresent(id -> keys.put(
+                            partner.party(),
+                            unitOfWork.inDatabaseOf(
+                                    id, session -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
         }
         if (patron.isBrand()) {
             return unitOfWork.inOwnDatabase(session -> {
                 partners.lock();
-                return run.portion(session, () -> writeOfBrand( patron, change, keys));
+                return run.portion(session, () -> writeOfBrand(patron, change, keys));
             });
         }
         // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the
         // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), session -> prepare(brand, change)));
         return unitOfWork.inOwnDatabase(session ->
-                run.portion(session, () -> stored(change, entries.write( patron, change, keys))));
+                run.portion(session, () -> stored(change, entries.write(patron, change, keys))));
     }
 
-    private ListOutcome writeOfBrand( Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+    private ListOutcome writeOfBrand(Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
@@ -111,7 +113,7 @@ class DirectoryWriter {
                 unitOfWork.now());
         Map<String, AdmissionKey> keys = new HashMap<>(ofOrganisations);
         keys.putAll(prepare(brand.party(), change));
-        return stored(change, entries.write( brand, change, keys));
+        return stored(change, entries.write(brand, change, keys));
     }
 
     /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */
