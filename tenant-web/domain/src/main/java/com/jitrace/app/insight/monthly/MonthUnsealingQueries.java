@@ -1,7 +1,7 @@
 package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-import com.jitrace.app.sync.release.SaleQueries;
+import com.jitrace.app.sync.readmodel.SaleQueries;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.BitSet;

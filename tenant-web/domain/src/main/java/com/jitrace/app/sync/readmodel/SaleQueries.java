@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import java.util.BitSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ public record SaleQueries(Session session) {
             String region,
             String opening) {}
 
+    record SaleStep(boolean sold, int firstIndex, int lastIndex) {}
+
     /** An author's sales among the items {@code first} to {@code last} of a batch, the newest first. They are read as they are needed. */
     public Stream<Sale> of(String author, String ref, int first, int last) {
         Sql wanted = Sql.of(
@@ -38,6 +41,18 @@ public record SaleQueries(Session session) {
                         page -> !page.isEmpty(),
                         page -> page.size() < PAGE_ROWS ? List.of() : page(before(wanted, page.getLast())))
                 .flatMap(List::stream);
+    }
+
+    /** The indexes of the batch's items whose sale was recorded and not corrected. */
+    public BitSet recordedIn(String ref) {
+        BitSet sold = new BitSet();
+        Sql.of(
+                        "SELECT act = 'sell' AS sold, first_index, last_index FROM rm_event"
+                                + " WHERE ref = ? AND (act = 'sell' OR act = 'correct' AND prior_status = 'sold') ORDER BY leaf_index",
+                        ref)
+                .list(session, SaleStep.class)
+                .forEach(step -> sold.set(step.firstIndex(), step.lastIndex() + 1, step.sold()));
+        return sold;
     }
 
     private static Sql before(Sql wanted, Sale last) {

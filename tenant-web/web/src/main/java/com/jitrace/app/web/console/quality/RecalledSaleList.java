@@ -24,8 +24,7 @@ public class RecalledSaleList {
     private final Phrases phrases;
     private final Here here;
     private final Shell shell;
-    private @Nullable List<RecalledSale> asPartner;
-    private @Nullable List<RecalledSale> asBrand;
+    private @Nullable List<RecalledSale> rows;
 
     @Inject
     RecalledSaleList(RecalledSaleService sales, CurrentUser user, Phrases phrases, Here here, Shell shell) {
@@ -36,28 +35,28 @@ public class RecalledSaleList {
         this.shell = shell;
     }
 
-    public List<RecalledSale> asPartner() {
-        if (asPartner == null) {
-            asPartner = user.required().has(Role.DISTRIBUTOR) ? sales.asPartner() : List.of();
-        }
-        return asPartner;
+    /** A recall's page lists that recall's sales; a partner's questions list those that it has recorded. */
+    public boolean isOfBrand() {
+        return here.page().equals("recalls");
     }
 
-    /** Those of the recall in the address. */
-    public List<RecalledSale> asBrand() {
-        long recall = here.number("id", -1);
-        if (asBrand == null) {
-            asBrand = recall < 0
-                    ? List.of()
-                    : sales.asBrand().stream()
-                            .filter(sale -> sale.recall() == recall)
-                            .toList();
+    public List<RecalledSale> getRows() {
+        if (rows == null) {
+            rows = isOfBrand() ? ofRecall(here.number("id", -1)) : ofPartner();
         }
-        return asBrand;
+        return rows;
     }
 
-    public boolean isCut(List<RecalledSale> rows) {
-        return rows.size() >= RecalledSaleService.SALES_MAX;
+    private List<RecalledSale> ofRecall(long recall) {
+        return recall < 0 ? List.of() : sales.asBrand().stream().filter(sale -> sale.recall() == recall).toList();
+    }
+
+    private List<RecalledSale> ofPartner() {
+        return user.required().has(Role.DISTRIBUTOR) ? sales.asPartner() : List.of();
+    }
+
+    public boolean isCut() {
+        return getRows().size() >= RecalledSaleService.SALES_MAX;
     }
 
     public String items(RecalledSale sale) {
