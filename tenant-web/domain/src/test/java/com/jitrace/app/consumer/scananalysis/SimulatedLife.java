@@ -25,12 +25,17 @@ final class SimulatedLife {
         return sold(HonestLife.drawn(people.random), item.shop);
     }
 
-    /** Sold in a shop of another country than the one it was meant for, or of another region. */
-    SimulatedItem diverted(boolean abroad) {
+    SimulatedItem meantFor(int region, int soldIn) {
+        item.shop = region;
+        return sold(soldIn == region ? HonestLife.drawn(people.random) : HonestLife.SHOP, soldIn);
+    }
+
+    /** Sold in a shop of another country than the one it was meant for. */
+    SimulatedItem divertedAbroad() {
         item.shop = people.anywhere();
         int elsewhere = item.shop;
-        while (abroad ? SimulatedItem.country(elsewhere) == SimulatedItem.country(item.shop) : elsewhere == item.shop) {
-            elsewhere = abroad ? people.anywhere() : people.near(item.shop);
+        while (SimulatedItem.country(elsewhere) == SimulatedItem.country(item.shop)) {
+            elsewhere = people.anywhere();
         }
         return sold(HonestLife.SHOP, elsewhere);
     }

@@ -32,7 +32,7 @@ class SimulatedLivesIT {
     private static final int CHECKS_OF_A_COPY = 30;
 
     /** The manual's figure for diversion to another province. */
-    private static final double FOUND_AT_LOW_RATE_PERCENT = 79;
+    private static final double FOUND_AT_LOW_RATE_PERCENT = 94.7;
 
     private final SplittableRandom random = new SplittableRandom(TestSeed.or(2027));
 
@@ -127,9 +127,14 @@ class SimulatedLivesIT {
 
     private List<Sighting> lot(ScanRates rates, boolean halfDiverted, boolean wholeCountry) {
         List<Sighting> sightings = new ArrayList<>();
+        int territory = random.nextInt(SimulatedItem.REGIONS_OF_A_COUNTRY);
+        int destination = (territory + 1) % SimulatedItem.REGIONS_OF_A_COUNTRY;
         for (int index = 0; index < LOT_ITEMS; index++) {
             SimulatedLife life = new SimulatedLife(random, rates);
-            SimulatedItem item = halfDiverted && index % 2 == 0 ? life.diverted(wholeCountry) : life.honest();
+            boolean diverted = halfDiverted && index % 2 == 0;
+            SimulatedItem item = wholeCountry
+                    ? (diverted ? life.divertedAbroad() : life.honest())
+                    : life.meantFor(territory, diverted ? destination : territory);
             for (SimulatedItem.PageView check : item.placedBeforeSale().toList()) {
                 boolean abroad = SimulatedItem.country(check.region()) != SimulatedItem.country(item.shop);
                 sightings.add(new Sighting(
@@ -144,7 +149,7 @@ class SimulatedLivesIT {
         return sightings;
     }
 
-    /** The product judges a lot at each check outside, not once at the end. */
+    /** The product judges a lot at each check outside, not once at the end. Weak alerts do not count. */
     private static boolean isEverNoticed(List<Sighting> sightings) {
         Set<Integer> placed = new HashSet<>();
         Set<Integer> outside = new HashSet<>();
@@ -164,8 +169,7 @@ class SimulatedLivesIT {
                 LotSightings lot = new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
                 DestinationShare share = new DestinationShare(there.size(), placed.size());
                 if (lot.isDiverted(Thresholds.DEFAULT)
-                        || lot.isScattered(Thresholds.DEFAULT)
-                        || (share.isNoticeable(Thresholds.DEFAULT)
+                        || (share.reaches(Thresholds.DEFAULT)
                                 && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
                     return true;
                 }
