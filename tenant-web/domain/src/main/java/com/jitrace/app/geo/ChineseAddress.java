@@ -28,7 +28,7 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
     private static final int NAME_CHARACTERS_MAX = 15;
     private static final int NAMES_MAX = 6;
     private static final Pattern HAN = Pattern.compile("\\p{IsHan}");
-    private static final Pattern COUNTRY = Pattern.compile("^(中华人民共和国|中国大陆|中国)");
+    private static final Pattern POSTCODE_AND_COUNTRY = Pattern.compile("^([0-9]{6}\\s*)?(中华人民共和国|中国大陆|中国)?");
     /** Lists of addresses put these words where a place has no prefecture. */
     private static final Pattern BETWEEN_NAMES =
             Pattern.compile("(?:[\\s\\p{P}>|]|市辖区|(?:省|自治区)直辖县级行政区划|县(?=[\\s\\p{P}]*\\p{IsHan}{2,}县))*+");
@@ -42,6 +42,7 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         private static final Map<String, List<Name>> NAMES = new HashMap<>();
 
         static {
+            ChineseDivision.of("CN-NM").ifPresent(province -> add("内蒙", new Name(province, false)));
             ChineseDivision.all().forEach(division -> {
                 add(division.name(), new Name(division, true));
                 if (!division.shortName().equals(division.name())) {
@@ -77,7 +78,8 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
         if (!hasChinese(typed)) {
             return NONE;
         }
-        String text = COUNTRY.matcher(Spelling.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
+        String text = POSTCODE_AND_COUNTRY
+                .matcher(Spelling.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
                 .replaceFirst("");
         List<Reading> readings = new ArrayList<>();
         follow(text, within.map(known -> new Reading(known, 0, 0, true)), readings);
@@ -147,7 +149,9 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
                                 .anyMatch(other -> known.contains(other.division()));
                 Reading reading = new Reading(finer, former ? end + 1 : end, names, name.official() || former);
                 // 南京路 is a street anywhere; behind its province, 汕头澄海路 is one in Shantou
-                boolean inChain = before.isPresent() && name.division().isCity() && !isStreet(text, end);
+                boolean inChain = (before.isPresent() || isTownship(text, end))
+                        && name.division().isCity()
+                        && !isStreet(text, end);
                 if (reading.official()
                         || inChain
                         || end == text.length()
@@ -159,6 +163,10 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
                 }
             }
         }
+    }
+
+    private static boolean isTownship(String text, int at) {
+        return text.substring(at).matches("(?s)\\p{IsHan}{2,4}镇.*");
     }
 
     private static boolean isStreet(String text, int at) {

@@ -101,6 +101,14 @@ public final class Divisions {
         return Optional.of(found).filter(division -> !division.equals(within));
     }
 
+    /** Several have the same name in Latin letters, like Yulin. */
+    static List<String> chineseCitiesCalled(String english) {
+        return Indexed.BY_ENGLISH_NAME.getOrDefault(Spelling.fold(english), List.of()).stream()
+                .filter(ChineseDivision::isCity)
+                .map(ChineseDivision::code)
+                .toList();
+    }
+
     /** A township, or a city under another spelling, counts for the city in which it lies. */
     private static Optional<ChineseDivision> byTown(String name, ChineseDivision province) {
         List<ChineseDivision> cities = Cities.located(name)

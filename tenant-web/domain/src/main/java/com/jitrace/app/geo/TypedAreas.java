@@ -44,11 +44,7 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
             } else if (looksLikeStates(part)) {
                 areas.unread.add(part.strip());
             } else {
-                Stream.of(part.split(",", -1))
-                        .map(String::strip)
-                        .filter(one -> !one.isEmpty())
-                        .takeWhile(one -> !areas.hasEnoughUnread())
-                        .forEach(areas::add);
+                areas.addList(part);
             }
         }
         if (areas.codes.contains("*") && areas.codes.size() > 1) {
@@ -56,6 +52,31 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         }
         return new TypedAreas(
                 Set.copyOf(areas.codes), areas.unread.stream().limit(UNREAD_MAX).toList());
+    }
+
+    /** "Shantou, China" and 汕头，广东 are one city. In a longer list it is unclear whether the wider area is meant too. */
+    private void addList(String list) {
+        TypedAreas read = new TypedAreas(new TreeSet<>(), unread);
+        Stream.of(list.split(",", -1))
+                .map(String::strip)
+                .filter(one -> !one.isEmpty())
+                .takeWhile(one -> !hasEnoughUnread())
+                .forEach(read::add);
+        List<String> wide =
+                read.codes.stream().filter(code -> !code.equals("*")).toList();
+        List<String> inner = wide.stream()
+                .filter(Divisions::known)
+                .filter(division ->
+                        wide.stream().anyMatch(area -> !area.equals(division) && Areas.contains(area, division)))
+                .toList();
+        if (inner.isEmpty()) {
+            codes.addAll(read.codes);
+        } else {
+            inner.stream()
+                    .filter(division -> read.codes.stream().allMatch(area -> Areas.contains(area, division)))
+                    .findFirst()
+                    .ifPresentOrElse(codes::add, () -> unread.add(list.strip()));
+        }
     }
 
     /** The text that {@link #read} reads back as these areas. */
@@ -131,8 +152,8 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         Optional<String> division = Optional.of(name)
                 .filter(code -> Divisions.known(code) && !(code.contains(".") && Divisions.isCity(code)))
                 .or(() -> inOnePiece(name));
-        if (division.isPresent()) {
-            codes.add(division.get());
+        if (division.isPresent() || name.equals("全国")) {
+            codes.add(division.orElse("CN"));
             return;
         } else if (!name.contains("·") && addChinese(name)) {
             return;
@@ -165,6 +186,7 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 .or(() -> Cities.dominantRegion(name))
                 .flatMap(ChineseDivision::of)
                 .flatMap(province -> Divisions.inEnglish(name, province))
-                .map(ChineseDivision::code);
+                .map(ChineseDivision::code)
+                .filter(code -> Divisions.chineseCitiesCalled(name).stream().allMatch(code::equals));
     }
 }

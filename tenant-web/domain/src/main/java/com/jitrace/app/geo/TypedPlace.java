@@ -178,7 +178,10 @@ public record TypedPlace(String region, String city, String country) {
             case 3 -> new TypedPlace(parts.get(1), parts.getFirst(), parts.getLast()).certain();
             default ->
                 Regions.outermost(new TypedPlace("", typed).cityRegions(EVERYWHERE))
-                        .filter(code -> Areas.contains(Countries.named(typed).orElse(EVERYWHERE), code));
+                        .filter(code -> Areas.contains(Countries.named(typed).orElse(EVERYWHERE), code))
+                        .filter(code -> !code.startsWith("CN-")
+                                || Divisions.chineseCitiesCalled(typed).stream()
+                                        .allMatch(other -> Areas.contains(code, other)));
         };
     }
 
@@ -253,7 +256,10 @@ public record TypedPlace(String region, String city, String country) {
                                 .toList(),
                         regions(region.isBlank() ? Cities.named(city) : Cities.called(city)),
                         namedRegions(),
-                        regions(Cities.called(region)))
+                        regions(Cities.called(region)),
+                        Divisions.chineseCitiesCalled(region + city).stream()
+                                .map(Areas::region)
+                                .toList())
                 .flatMap(List::stream)
                 .toList();
         boolean misspelt = !region.isBlank()

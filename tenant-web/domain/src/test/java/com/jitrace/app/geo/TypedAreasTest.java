@@ -18,6 +18,10 @@ class TypedAreasTest {
                 "四川省、重庆，德国 | CN-CQ CN-SC DE",
                 "de-hh FR | DE-HH FR",
                 "Hamburg, Germany | DE-HH",
+                "Shantou, China | CN-4405",
+                "汕头市,广东省 | CN-4405",
+                "全国 | CN",
+                "内蒙 | CN-NM",
                 "UK | GB",
                 "Espagne, Deutschland, イタリア | DE ES IT",
                 "Madrid | ES-MD",
@@ -34,12 +38,22 @@ class TypedAreasTest {
                 "Sichuan, Atlantis | Atlantis",
                 "Georgia | Georgia",
                 "Granada | Granada",
+                "Yulin | Yulin",
+                "Yushu | Yushu",
+                "Shantou, China, Xiamen, China | Shantou, China, Xiamen, China",
                 "*, DE | *",
                 "CA, AZ, CO | CA, AZ, CO",
                 "DE, NY | NY"
             })
     void whatNamesNoPlaceOrSeveralIsNotGuessed(String typed, String unread) {
         assertThat(TypedAreas.read(typed).unread()).containsExactly(unread);
+    }
+
+    @Test
+    void anAddressMayBeginWithItsPostcodeOrLeaveOutItsProvince() {
+        assertThat(new TypedPlace("", "515000 广东省汕头市").area()).contains("CN-4405");
+        assertThat(new TypedPlace("", "东莞长安镇").area()).contains("CN-4419");
+        assertThat(new TypedPlace("", "Gannan").area()).isEmpty();
     }
 
     @Test

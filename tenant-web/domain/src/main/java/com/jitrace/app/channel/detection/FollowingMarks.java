@@ -7,8 +7,10 @@ import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.Sightings;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.governance.territory.TerritoryBackdated;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -16,13 +18,14 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Judges earlier checks again when the brand has marked goods: stolen goods abroad are no diversion by their receiver, and a tester is no copy. */
+/** Judges earlier checks again when the brand has marked goods or corrected a territory: stolen goods abroad are no diversion by their receiver, and a tester is no copy. */
 @ApplicationScoped
 class FollowingMarks implements Subscriber {
     private final Databases databases;
@@ -41,12 +44,18 @@ class FollowingMarks implements Subscriber {
 
     @Override
     public Set<String> types() {
-        return Set.of(GoodsMarked.TYPE);
+        return Set.of(GoodsMarked.TYPE, TerritoryBackdated.TYPE);
     }
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         return databases.of(organisation, session -> {
+            if (event.type().equals(TerritoryBackdated.TYPE)) {
+                excuse(
+                        new Diversions(session, Thresholds.of(session), event.happenedAt()),
+                        event.as(TerritoryBackdated.class));
+                return Result.DONE;
+            }
             Sightings lost = new Sightings(session, Sightings.among(GoodsMarks.lostItems())).with(Concern.OUTSIDE);
             Sightings testers = Sightings.ofTesters(session).with(Concern.OUTSIDE);
             List<Sightings.PartnerLot> lots =
@@ -66,6 +75,25 @@ class FollowingMarks implements Subscriber {
                             session, alert.finding().kind(), alert.finding().subject()));
             return Result.DONE;
         });
+    }
+
+    private void excuse(Diversions diversions, TerritoryBackdated territory) {
+        Sightings outside = new Sightings(
+                        diversions.session(),
+                        Sql.of(
+                                "holder = ? AND epoch_day >= ?",
+                                territory.party(),
+                                Duration.ofMillis(territory.from()).toDays()))
+                .with(Concern.OUTSIDE);
+        Sightings fitting = outside.and(
+                Sightings.AREA + " IN (?)",
+                outside.places(Integer.MAX_VALUE).stream()
+                        .filter(place -> Areas.overlap(territory.areas(), place))
+                        .toList());
+        List<Sightings.PartnerLot> lots = fitting.lots();
+        fitting.and("abroad").delete();
+        fitting.changeTo(Concern.NONE);
+        judgeAgain(diversions, lots);
     }
 
     private void judgeAgain(Diversions diversions, List<Sightings.PartnerLot> lots) {

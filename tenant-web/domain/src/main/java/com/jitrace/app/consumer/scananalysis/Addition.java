@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.CheckLocation;
+
 /** What a visit adds to an item's counts. Regions are those that the consumer named, in ISO 3166-2. */
 public sealed interface Addition {
     /** The region that the consumer named, or "". */
@@ -10,6 +12,9 @@ public sealed interface Addition {
 
     /** A check that was counted without a region has got one. */
     record Placed(String region) implements Addition {}
+
+    /** A check that was counted at one place has got another. The score keeps the first region. */
+    record Corrected(String region, CheckLocation before) implements Addition {}
 
     /** A hidden code was typed that suggests a copy. */
     enum HiddenCode implements Addition {

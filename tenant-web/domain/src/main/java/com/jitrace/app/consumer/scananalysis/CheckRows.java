@@ -74,6 +74,9 @@ final class CheckRows {
         }
         if (check.addition() instanceof Addition.Placed) {
             takeBack(check, sourceHash, unnamed);
+        } else if (check.addition() instanceof Addition.Corrected corrected) {
+            takeBack(check, sourceHash, new Place(Devices.regionOf(corrected.before()), false));
+            takeBackCity(check, corrected.before());
         }
         CheckedItem item = check.item();
         addToItemDay(check, place, 1, 0, 0);
@@ -92,7 +95,7 @@ final class CheckRows {
         return List.copyOf(sighted);
     }
 
-    /** Removes the check that was counted before its consumer named a place. */
+    /** Removes the check that was counted before its consumer named a place, or corrected it. */
     private void takeBack(Check check, int sourceHash, Place place) {
         flush();
         CheckedItem item = check.item();
@@ -108,7 +111,12 @@ final class CheckRows {
                         item.stage(),
                         place.guessed())
                 .execute(session);
-        Sql.of("UPDATE item_check SET ? WHERE ? AND stage = ? AND region = ''", oneLess, ofItem, item.stage())
+        Sql.of(
+                        "UPDATE item_check SET ? WHERE ? AND stage = ? AND region = ?",
+                        oneLess,
+                        ofItem,
+                        item.stage(),
+                        place.guessed() ? "" : place.region())
                 .execute(session);
         Sql.of(
                         "UPDATE check_day SET ?, guessed = GREATEST(0, guessed - ?) WHERE ? AND product_id = ?",
@@ -127,6 +135,22 @@ final class CheckRows {
                         sourceHash,
                         sighting,
                         sourceHash)
+                .execute(session);
+    }
+
+    private void takeBackCity(Check check, CheckLocation before) {
+        Sql there = Sql.of(
+                "ref = ? AND item_index = ? AND epoch_day = ? AND division = ?",
+                check.item().ref(),
+                check.item().index(),
+                check.epochDay(),
+                divisionOnly(Divisions.city(before.area())));
+        Sql.of("DELETE FROM item_check_city WHERE ? AND checks <= 1", there).execute(session);
+        Sql.of(
+                        "UPDATE item_check_city SET checks = checks - 1, located = GREATEST(0, located - ?), in_other_month = GREATEST(0, in_other_month - ?) WHERE ?",
+                        before.located() ? 1 : 0,
+                        inOtherMonth(check),
+                        there)
                 .execute(session);
     }
 
@@ -200,8 +224,17 @@ final class CheckRows {
 
     private Optional<GoodsSighted> sight(Check check, int sourceHash, Place place) {
         CheckedItem item = check.item();
+        if (item.isSoldOutside()) {
+            CheckLocation sale = CheckLocation.named(item.way().lastPlace());
+            return sight(check, sourceHash, new Place(sale.region(), false), sale, Concern.OUTSIDE);
+        }
         CheckLocation location = place.guessed() ? CheckLocation.named(place.region()) : check.location();
-        Concern concern = item.concern(location);
+        return sight(check, sourceHash, place, location, item.concern(location));
+    }
+
+    private Optional<GoodsSighted> sight(
+            Check check, int sourceHash, Place place, CheckLocation location, Concern concern) {
+        CheckedItem item = check.item();
         ItemWay.Fit fit = item.way().fit(location);
         // a position near a border can lie on either side of it
         boolean abroad = item.way().isAbroad(place.region()) && (!location.located() || fit == ItemWay.Fit.OUTSIDE);

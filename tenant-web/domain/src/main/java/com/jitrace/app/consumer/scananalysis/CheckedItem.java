@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 
@@ -32,6 +33,14 @@ public record CheckedItem(
     boolean isInChannel() {
         boolean withOwner = stage.equals(ItemState.CONSUMED) || (stage.equals(ItemState.SOLD) && !way.withPartner());
         return way.mark().isLoss() || (!withOwner && !stage.isEmpty());
+    }
+
+    /** Validators know only provinces, so they accept a partner's sale in another city of its province. */
+    boolean isSoldOutside() {
+        return stage.equals(ItemState.SOLD)
+                && !way.mark().isLoss()
+                && Divisions.known(way.lastPlace())
+                && way.isOutside(way.lastPlace());
     }
 
     public Concern concern(CheckLocation location) {

@@ -52,7 +52,7 @@ public class CountingChecks implements BackgroundWorker {
     public void count(CheckedItem item, Visit visit, CheckLocation location, boolean afterOpening) {
         if (visit.person()) {
             long day = today();
-            devices.visit(day, item.name(), visit, known(location.region()))
+            devices.visit(day, item.name(), visit, Areas.known(location.region()) ? location : CheckLocation.NONE)
                     .ifPresent(addition -> offer(item, day, addition, visit, location, afterOpening));
         }
     }
@@ -70,7 +70,8 @@ public class CountingChecks implements BackgroundWorker {
     private void count(CheckedItem item, Visit visit, Addition.HiddenCode typed, boolean afterOpening) {
         long day = today();
         if (visit.person()
-                && devices.visit(day, item.name() + " " + typed, visit, "").isPresent()) {
+                && devices.visit(day, item.name() + " " + typed, visit, CheckLocation.NONE)
+                        .isPresent()) {
             offer(item, day, typed, visit, CheckLocation.NONE, afterOpening);
         }
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.CheckLocation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -22,24 +24,37 @@ final class Devices {
     /** Most checks from one address prefix that count for an item on one day, so that one visitor cannot make a code look copied. */
     static final int CHECKS_PER_PREFIX_MAX = 2;
 
-    /** Pairs of item and prefix; each takes about 170 bytes. */
+    /** A province may become a city, and that city be corrected. */
+    private static final int CORRECTIONS_MAX = 2;
+
+    /** Pairs of item and prefix. */
     private static final long PREFIXES_MAX = 300_000;
 
     private static final int KEY_BYTES = 32;
 
-    private record Device(long hash, boolean placed) {}
+    private record Device(long hash, String area, boolean located, int corrections) {
+        static Device at(long hash, CheckLocation location, int corrections) {
+            return new Device(hash, location.area().intern(), location.located(), corrections);
+        }
+    }
 
-    /** The counted devices of one prefix for one item, and the only region that they can name. */
-    private record Prefix(List<Device> devices, String region) {
-        static final Prefix UNSEEN = new Prefix(List.of(), "");
+    /** The counted devices of one prefix for one item. They can name only one region. */
+    private record Prefix(List<Device> devices) {
+        static final Prefix UNSEEN = new Prefix(List.of());
 
-        Prefix with(long device, String counted) {
+        Prefix with(Device device) {
             return new Prefix(
-                    Stream.concat(
-                                    devices.stream().filter(other -> other.hash() != device),
-                                    Stream.of(new Device(device, !counted.isEmpty())))
-                            .toList(),
-                    region.isEmpty() ? counted : region);
+                    Stream.concat(besides(device.hash()), Stream.of(device)).toList());
+        }
+
+        boolean allows(long device, String region) {
+            return besides(device)
+                    .allMatch(other ->
+                            other.area().isEmpty() || Areas.region(other.area()).equals(region));
+        }
+
+        private Stream<Device> besides(long device) {
+            return devices.stream().filter(other -> other.hash() != device);
         }
     }
 
@@ -60,9 +75,8 @@ final class Devices {
      * What this visit adds; empty when the device has checked the item on this day, or when its address prefix has reached the limit.
      *
      * @param epochDay days since 1970, UTC
-     * @param region ISO 3166-2, or ""
      */
-    synchronized Optional<Addition> visit(long epochDay, String item, Visit visit, String region) {
+    synchronized Optional<Addition> visit(long epochDay, String item, Visit visit, CheckLocation location) {
         if (epochDay > keyDay) {
             mac = withNewKey(random);
             prefixes.invalidateAll();
@@ -72,16 +86,33 @@ final class Devices {
         long key = hash(net);
         long device = hash(net + "\n" + visit.userAgent());
         Prefix known = Objects.requireNonNullElse(prefixes.getIfPresent(key), Prefix.UNSEEN);
-        String counted = known.region().isEmpty() || known.region().equals(region) ? region : "";
+        CheckLocation counted = known.allows(device, location.region()) ? location : CheckLocation.NONE;
         Optional<Device> before =
                 known.devices().stream().filter(one -> one.hash() == device).findFirst();
-        boolean isNew = before.isEmpty() && known.devices().size() < CHECKS_PER_PREFIX_MAX;
-        boolean isPlaced = before.filter(one -> !one.placed()).isPresent() && !counted.isEmpty();
-        if (!isNew && !isPlaced) {
+        Optional<Addition> addition = before.isPresent()
+                ? change(before.get(), counted)
+                : Optional.<Addition>of(new Addition.Reader(regionOf(counted)))
+                        .filter(any -> known.devices().size() < CHECKS_PER_PREFIX_MAX);
+        int corrections = before.filter(one -> !one.area().isEmpty())
+                .map(one -> one.corrections() + 1)
+                .orElse(0);
+        addition.ifPresent(any -> prefixes.put(key, known.with(Device.at(device, counted, corrections))));
+        return addition;
+    }
+
+    private static Optional<Addition> change(Device before, CheckLocation now) {
+        if (now.isEmpty() || now.area().equals(before.area()) || before.corrections() == CORRECTIONS_MAX) {
             return Optional.empty();
         }
-        prefixes.put(key, known.with(device, counted));
-        return Optional.of(isNew ? new Addition.Reader(counted) : new Addition.Placed(counted));
+        return Optional.of(
+                before.area().isEmpty()
+                        ? new Addition.Placed(regionOf(now))
+                        : new Addition.Corrected(
+                                regionOf(now), new CheckLocation(before.area(), List.of(), before.located())));
+    }
+
+    static String regionOf(CheckLocation location) {
+        return Areas.fromChain(location.region());
     }
 
     private static Mac withNewKey(RandomGenerator random) {

@@ -74,6 +74,7 @@ public record Score(
                 yield beforeRelease ? read.with(Cause.BEFORE_RELEASE) : read;
             }
             case Addition.Placed(String region) -> withRegion(region);
+            case Addition.Corrected corrected -> this;
             case Addition.HiddenCode.SECOND_CLAIM ->
                 new Score(points, day, regions, crowdedDays, secondClaims + 1, level).with(Cause.SECOND_CLAIM);
             case Addition.HiddenCode.WRONG -> with(Cause.WRONG_INNER_CODE);

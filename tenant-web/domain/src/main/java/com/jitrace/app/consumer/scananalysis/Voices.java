@@ -21,6 +21,7 @@ public record Voices(List<Voice> latest) {
             return switch (addition) {
                 case Addition.Reader reader -> namedPlace ? new Addition.Reader("") : reader;
                 case Addition.Placed placed -> namedPlace ? new Addition.Placed("") : placed;
+                case Addition.Corrected corrected -> new Addition.Placed("");
                 case Addition.HiddenCode typed -> typed;
             };
         }

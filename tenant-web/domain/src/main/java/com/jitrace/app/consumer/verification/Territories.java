@@ -91,12 +91,13 @@ public record Territories(
         areas.addAll(whenShipped);
         boolean byHolder =
                 last.filter(step -> step.event().author().equals(holder)).isPresent();
+        long shippedAt = shipment.map(ItemEvent::happenedAt).orElse(0L);
         // the chain checks only the region, so a partner could otherwise widen its territory by a receipt
         boolean fits = byHolder
-                ? known.territory().hasEverContained(cityOf(place))
-                        || known.territory().hasEverContained(region)
+                ? known.territory().hasContainedSince(shippedAt, cityOf(place))
+                        || known.territory().hasContainedSince(shippedAt, region)
                 : last.isEmpty() || shipment.isEmpty() || !hasLeft(last.get().event(), shipment.get(), state, known);
-        String origin = origin(byHolder ? place : "", whenShipped.isEmpty() ? areas : whenShipped);
+        String origin = origin(byHolder && fits ? place : "", whenShipped.isEmpty() ? areas : whenShipped);
         return new ItemWay(
                 holder,
                 true,

@@ -55,9 +55,10 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
         return areas(productId, period -> period.includes(time));
     }
 
-    /** Whether all of a place lies in any territory that it has or had, for whatever act. */
-    public boolean hasEverContained(String place) {
+    /** Whether all of a place lies in a territory that it has had since then, for whatever act. */
+    public boolean hasContainedSince(long time, String place) {
         return periods.stream()
+                .filter(period -> period.until() >= time)
                 .flatMap(period -> period.areas().stream())
                 .anyMatch(area -> Areas.contains(area, place));
     }

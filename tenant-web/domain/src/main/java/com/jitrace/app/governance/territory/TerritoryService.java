@@ -4,6 +4,7 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -48,6 +49,7 @@ public class TerritoryService {
     private final TerritoryRepository rows;
     private final TerritoryChainRepository chain;
     private final Partners partners;
+    private final Events events;
 
     @Inject
     TerritoryService(
@@ -56,7 +58,9 @@ public class TerritoryService {
             Organisations organisations,
             TerritoryRepository rows,
             TerritoryChainRepository chain,
-            Partners partners) {
+            Partners partners,
+            Events events) {
+        this.events = events;
         this.partners = partners;
         this.unitOfWork = unitOfWork;
         this.databases = databases;
@@ -129,14 +133,14 @@ public class TerritoryService {
             return new NotMoved("places", "tiers.place-bad", unknown.get());
         }
         Party brand = organisations.ownParty(self).orElseThrow();
-        return unitOfWork.inTransaction(() -> move(brand, party, typed.areas(), from.orElse(unitOfWork.now())));
+        return unitOfWork.inTransaction(() -> move(brand, party, typed.areas(), from));
     }
 
-    private Outcome move(Party brand, String party, Set<String> areas, long from) {
+    private Outcome move(Party brand, String party, Set<String> areas, Optional<Long> from) {
         List<TerritoryRow> earlier = rows.of(party);
         List<CertifiedAuthorisation> given = chain.authorisationsOf(party);
-        List<TerritoryMove> moves =
-                TerritoryMove.of(PartnerTerritory.of(given, earlier), areas, from, unitOfWork.now());
+        List<TerritoryMove> moves = TerritoryMove.of(
+                PartnerTerritory.of(given, earlier), areas, from.orElse(unitOfWork.now()), unitOfWork.now());
         if (moves.isEmpty()) {
             return new NotMoved("from", "territory.not-authorised");
         } else if (liesBeyondDistributor(moves)) {
@@ -152,6 +156,13 @@ public class TerritoryService {
                 submissions.add(chain.authorise(brand, unitOfWork.user(), move.newAuthorisation(id)));
             }
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
+        }
+        if (from.isPresent() && from.get() < unitOfWork.now()) {
+            events.publish(new TerritoryBackdated(
+                    unitOfWork.newId(),
+                    party,
+                    List.copyOf(areas),
+                    moves.getFirst().from()));
         }
         return new Moved(submissions);
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.scananalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.geo.CheckLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -18,43 +19,57 @@ class DevicesTest {
 
     @Test
     void aDeviceIsOneCheckADay() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).contains(new Addition.Reader(""));
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).isEmpty();
-        assertThat(devices.visit(DAY + 1, ITEM, PHONE, "")).contains(new Addition.Reader(""));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new Addition.Reader(""));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
+        assertThat(devices.visit(DAY + 1, ITEM, PHONE, CheckLocation.NONE)).contains(new Addition.Reader(""));
     }
 
     @Test
     void aLateVisitOfYesterdayDoesNotMakeTodaysDevicesUnknown() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).isPresent();
-        assertThat(devices.visit(DAY - 1, ITEM, PHONE, "")).isEmpty();
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).isEmpty();
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isPresent();
+        assertThat(devices.visit(DAY - 1, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
     }
 
     @Test
     void anotherAddressInTheSamePrefixIsTheSameDeviceAndAnotherItemIsAnotherCheck() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).isPresent();
-        assertThat(devices.visit(DAY, ITEM, new Visit("192.0.2.99", PHONE.userAgent(), true), ""))
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isPresent();
+        assertThat(devices.visit(DAY, ITEM, new Visit("192.0.2.99", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isEmpty();
-        assertThat(devices.visit(DAY, "7F3KQ/13", PHONE, "")).isPresent();
-        assertThat(devices.visit(DAY, ITEM, new Visit("2001:db8::1", PHONE.userAgent(), true), ""))
+        assertThat(devices.visit(DAY, "7F3KQ/13", PHONE, CheckLocation.NONE)).isPresent();
+        assertThat(devices.visit(DAY, ITEM, new Visit("2001:db8::1", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isPresent();
-        assertThat(devices.visit(DAY, ITEM, new Visit("2001:db8::ffff", PHONE.userAgent(), true), ""))
+        assertThat(devices.visit(DAY, ITEM, new Visit("2001:db8::ffff", PHONE.userAgent(), true), CheckLocation.NONE))
                 .isEmpty();
     }
 
     @Test
     void aPlaceThatIsToldLaterIsAddedToTheSameCheckOnce() {
-        assertThat(devices.visit(DAY, ITEM, PHONE, "")).contains(new Addition.Reader(""));
-        assertThat(devices.visit(DAY, ITEM, PHONE, "DE-HH")).contains(new Addition.Placed("DE-HH"));
-        assertThat(devices.visit(DAY, ITEM, PHONE, "DE-HH")).isEmpty();
-        assertThat(devices.visit(DAY, ITEM, PHONE, "FR-IDF")).isEmpty();
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).contains(new Addition.Reader(""));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("DE-HH")))
+                .contains(new Addition.Placed("DE-HH"));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("DE-HH")))
+                .isEmpty();
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.NONE)).isEmpty();
+    }
+
+    @Test
+    void aDeviceCanCorrectItsPlaceTwice() {
+        CheckLocation province = CheckLocation.named("CN-GD");
+        CheckLocation position = CheckLocation.located(List.of("CN-3506"));
+        assertThat(devices.visit(DAY, ITEM, PHONE, province)).contains(new Addition.Reader("CN-GD"));
+        assertThat(devices.visit(DAY, ITEM, PHONE, position)).contains(new Addition.Corrected("CN-FJ", province));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4405")))
+                .contains(new Addition.Corrected("CN-GD", position));
+        assertThat(devices.visit(DAY, ITEM, PHONE, CheckLocation.named("CN-4403")))
+                .isEmpty();
     }
 
     @Test
     void theSubnetsOfOneIpv6NetworkShareItsTwoChecks() {
         assertThat(IntStream.range(0, 256)
                         .mapToObj(i -> new Visit("2001:db8:1:" + i + "::1", "Mozilla/5.0 (" + i + ")", true))
-                        .flatMap(visit -> devices.visit(DAY, ITEM, visit, "").stream()))
+                        .flatMap(visit -> devices.visit(DAY, ITEM, visit, CheckLocation.NONE).stream()))
                 .hasSize(2);
     }
 
@@ -65,7 +80,7 @@ class DevicesTest {
                         DAY,
                         ITEM,
                         new Visit("192.0.2." + i, "Mozilla/5.0 (" + i + ")", true),
-                        i % 2 == 0 ? "DE-HH" : "FR-IDF"))
+                        CheckLocation.named(i % 2 == 0 ? "DE-HH" : "FR-IDF")))
                 .flatMap(Optional::stream)
                 .toList();
 

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.scananalysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 
+import com.jitrace.app.geo.CheckLocation;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -94,7 +95,7 @@ class ScoreTest {
                                 DAY + day,
                                 "item",
                                 new Visit("192.0.2." + i % 250, "browser " + i % 20, true),
-                                "R-" + (day + i))
+                                CheckLocation.named("R-" + (day + i)))
                         .ifPresent(addition -> add(today, addition));
             }
         }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
@@ -92,12 +93,14 @@ final class SimulatedItem {
 
     private static List<Addition> additions(Devices devices, long day, PageView view, Visit visit) {
         List<Addition> all = new ArrayList<>();
-        devices.visit(day, "item", visit, "").ifPresent(all::add);
+        devices.visit(day, "item", visit, CheckLocation.NONE).ifPresent(all::add);
         if (view.region() != NO_REGION) {
-            devices.visit(day, "item", visit, "R-" + view.region()).ifPresent(all::add);
+            devices.visit(day, "item", visit, CheckLocation.named("R-" + view.region()))
+                    .ifPresent(all::add);
         }
         view.typed()
-                .filter(typed -> devices.visit(day, "item " + typed, visit, "").isPresent())
+                .filter(typed -> devices.visit(day, "item " + typed, visit, CheckLocation.NONE)
+                        .isPresent())
                 .ifPresent(all::add);
         return all;
     }

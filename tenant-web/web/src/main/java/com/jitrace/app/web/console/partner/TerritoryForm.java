@@ -70,17 +70,17 @@ public class TerritoryForm {
     }
 
     public @Nullable String move() {
-        LocalDate today = LocalDate.now(clock.withZone(shell.zone()));
-        LocalDate day;
+        Optional<Long> begin;
         try {
-            day = from.isBlank() ? today : LocalDate.parse(from.strip());
+            begin = Optional.of(from.strip())
+                    .filter(day -> !day.isEmpty())
+                    .map(day -> LocalDate.parse(day)
+                            .atStartOfDay(shell.zone())
+                            .toInstant()
+                            .toEpochMilli());
         } catch (DateTimeParseException unreadable) {
             return shell.refuseAt("from", shell.say("territory.day-bad"));
         }
-        // what was shipped earlier today went to the old territory
-        Optional<Long> begin = day.equals(today)
-                ? Optional.empty()
-                : Optional.of(day.atStartOfDay(shell.zone()).toInstant().toEpochMilli());
         String party = here.text("partner");
         return switch (territories.move(party, places, begin)) {
             case TerritoryService.Moved moved -> shell.go("partners?partner=" + party, "territory.moved");

@@ -32,8 +32,8 @@ public record PositionRequest(
                 description = "Another name for at")
         Optional<JsonValue> timestamp,
 
-        @Schema(description = "WGS84 or GCJ02; that of the request if it is left out")
-        Optional<String> datum) {
+        @Schema(implementation = String.class, description = "WGS84 or GCJ02; that of the request if it is left out")
+        Optional<JsonValue> datum) {
 
     static final String DATUM_OF_REQUEST = "The coordinate system of the points: WGS84, which is the default, or GCJ02";
 
@@ -67,7 +67,9 @@ public record PositionRequest(
             return ReportedPosition.unreadable("waypoint.time-form");
         }
         double metres = accuracy.map(value -> number(value).orElse(Double.NaN)).orElse(0.0);
-        return new ReportedPosition(north.get(), east.get(), metres, taken.get()).inDatum(datum.orElse(datumOfRequest));
+        return new ReportedPosition(north.get(), east.get(), metres, taken.get())
+                .inDatum(datum.map(value -> value instanceof JsonString text ? text.getString() : value.toString())
+                        .orElse(datumOfRequest));
     }
 
     /** Many trackers send their numbers as texts. */

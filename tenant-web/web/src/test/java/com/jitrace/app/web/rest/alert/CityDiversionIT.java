@@ -23,6 +23,7 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -160,6 +161,55 @@ class CityDiversionIT {
         assertThat(only().getString("what")).endsWith("5件商品在江苏省苏州市、江苏省无锡市被扫码。");
         assertThat(divertedLots(3)).isEqualTo(before + 2);
         assertThat(divertedLots(1_000)).isZero();
+    }
+
+    @Test
+    void onlyTheLastPlaceOfAConsumerCounts() {
+        authorise("CN-SD", "CN-3706");
+        Batch bottles = shipped(12);
+        for (int item = 0; item < 12; item++) {
+            String network = network();
+            check(
+                    bottles,
+                    item,
+                    item < 6 ? CheckLocation.located(List.of("CN-3717")) : CheckLocation.named("CN-SD"),
+                    network);
+            check(bottles, item, CheckLocation.named(item < 6 ? "CN-3706" : "CN-3713"), network);
+        }
+
+        assertThat(only().getString("what")).endsWith("6件商品在山东省临沂市被扫码。");
+        assertThat(fields(channels("cities"), "division", "checks", "outside"))
+                .containsExactlyInAnyOrder("CN-3713 6 6", "CN-3706 6 0");
+    }
+
+    @Test
+    void aTerritoryThatIsCorrectedFromItsBeginningEndsTheAlert() {
+        authorise("CN-AH", "CN-3402");
+        locate(shipped(6), 0, 5, "CN-3412");
+        assertThat(alerts()).hasSize(1);
+
+        BRAND.admin.record(
+                "partners/" + dealer.party + "/territories",
+                Body.of("places", List.of("阜阳市")).and("from", 0));
+
+        assertThat(alerts()).isEmpty();
+        assertThat(channels("partners")).isEmpty();
+    }
+
+    @Test
+    void aDealerThatWasNarrowedToACityWidensItNeitherByAReceiptNorBySales() {
+        dealer.authorise(TestPartner.scope("receive", "sell").and("regions", List.of("CN-ZJ")));
+        APPLICATION.clock().move(Duration.ofMinutes(1));
+        BRAND.admin.record("partners/" + dealer.party + "/territories", Body.of("places", List.of("温州市")));
+        Batch bottles = shipped(12);
+        dealer.distributor.record("receipts", bottles.all().in("CN-ZJ"));
+        dealer.distributor.record("sales", bottles.items(0, 5).in("浙江省嘉兴市"));
+
+        IntStream.range(0, 6).forEach(item -> check(bottles, item, CheckLocation.NONE, network()));
+        locate(bottles, 6, 11, "CN-3304");
+
+        assertThat(only().getString("what")).endsWith("12件商品在浙江省嘉兴市被扫码。");
+        assertThat(fields(channels("city-flows"), "fromDivision", "toDivision")).containsExactly("CN-3303 CN-3304");
     }
 
     @Test
