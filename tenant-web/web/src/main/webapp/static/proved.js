@@ -44,11 +44,17 @@ const warnings = ({owner, journey}) => (owner
   ? ['m.backing.' + owner.backing, owner.recovery && 'note.recovery', owner.disputed && 'note.disputed.' + owner.backing]
   : [journey.some(step => ['return', 'void'].includes(step.act)) && 'note.code-known']).filter(Boolean);
 
+/** The page shows the entries of a step that a brand recorded for a dealer as one. It may leave out no sale and nobody else's entry. */
+const isMeans = (step, next) => step.means && step.by === 'brand' && next?.by === 'brand' && next.time === step.time
+  && ['ship', 'receive', 'pack'].includes(step.act);
+
 export function compare(words, answer) {
   const {state} = document.querySelector('[data-state]').dataset, top = said('[data-state]');
   const stops = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.textContent));
   const isStep = (stop, step) => step && stop.includes(day(step.day))
-    && (step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]));
+    && ((step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]))
+      || (step.by === 'brand' && ['receive', 'pack'].includes(step.act) && stop.startsWith(words['journey.back-at-brand'])));
+  const steps = answer.journey.filter((step, at) => !isMeans(step, answer.journey[at + 1]));
   // several states share the words about a code's checks, and those about an opened item
   const doubted = answer.reasons.some(reason => reason.question === 'HISTORY' && reason.answer !== 'FITS');
   const opened = answer.reasons.some(reason => reason.id === 'status.opened');
@@ -59,9 +65,9 @@ export function compare(words, answer) {
     && (state !== answer.state || (doubted && state !== 'SOLD') || top.includes(tidy(answer.headline)))
     && (state !== 'SOLD' || !answer.sale || top.includes(day(answer.sale.date)))
     && warnings(answer).every(key => new RegExp(pattern(words[key])).test(top))
-    && stops.every((stop, at) => isStep(stop, answer.journey[at]));
+    && stops.every((stop, at) => isStep(stop, steps[at]));
   // the proof has only the newest sheet, and the page shows the one that the item was released with
   const otherProduct = !!answer.proof?.sheet && !isProductOf(JSON.parse(answer.proof.sheet));
   if (!fits || (otherProduct && !answer.productAsReleased)) return {id: 'words', result: 'no'};
-  return {id: 'words', result: otherProduct || stops.length < answer.journey.length ? 'none' : 'ok'};
+  return {id: 'words', result: otherProduct || stops.length < steps.length ? 'none' : 'ok'};
 }

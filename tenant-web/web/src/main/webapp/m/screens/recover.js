@@ -5,7 +5,7 @@ import {amend, confirmed, isMine, kept, list, look, product} from '../owned.js';
 import {about, expecting} from '../server.js';
 import {answer, button, card, codeField, day, field, form, h, Refusal, say, text} from '../ui.js';
 import {hiddenOrRefuse, waiting, yours} from './claim.js';
-import {ownSecret} from './first-key.js';
+import {earlierKeyOffer, ownSecret} from './first-key.js';
 import {sheetOffer} from './sheet.js';
 
 async function ask(screen, view, data) {
@@ -36,5 +36,6 @@ export async function recover(screen, code) {
     stage === 'ASKED' && button('recover.cancel', () => about(code, 'recoveries/cancellations', {k}).then(screen.again), '.plain')),
   recovering && await sheetOffer(screen),
   card('', product(view), h('ol.num', [1, 2, 3].map(step => h('li', say('recover.step.' + step, view.brand)))),
-    !recovering && form('recover.go', data => ask(screen, view, data), [codeField('inner'), field('words', {maxlength: 1000, rows: 4}, 'textarea')])));
+    !recovering && form('recover.go', data => ask(screen, view, data), [codeField('inner'), field('words', {maxlength: 1000, rows: 4}, 'textarea')])),
+  !recovering && await earlierKeyOffer(screen));
 }

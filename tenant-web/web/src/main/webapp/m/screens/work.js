@@ -99,7 +99,11 @@ async function handToBuyer(screen, scan, inner) {
   );
 }
 
-function row(screen, scan, all) {
+/** The server's sentences name a partner by its party, as programs expect. */
+const withNames = (sentence, receivers) =>
+  sentence.replace(/[0-9a-f]{32}/g, party => receivers.find(one => one.party === party)?.name ?? party);
+
+function row(screen, scan, all, receivers) {
   const returned = all.some(one => one.act === 'returns' && one.state === 'recorded' && one.code === scan.code && one.at > scan.at);
   return h(
     'li.job',
@@ -109,7 +113,7 @@ function row(screen, scan, all) {
     h('small', say('work.at', minute(scan.at))),
     scan.registeredAt
       ? text(`work.${scan.state}.owner`, minute(scan.registeredAt))
-      : scan.detail && h('p', { lang: scan.language?.startsWith('zh') ? 'zh-CN' : 'en' }, scan.detail),
+      : scan.detail && h('p', { lang: scan.language?.startsWith('zh') ? 'zh-CN' : 'en' }, withNames(scan.detail, receivers)),
     scan.untimed && aside('work.untimed'),
     scan.unchecked && ['scanned', 'kept'].includes(scan.state) && aside('work.unchecked'),
     scan.act === 'sales' && isRecent(scan) && !returned && button('work.hand', () => handToBuyer(screen, scan), '.plain'),
@@ -119,7 +123,7 @@ function row(screen, scan, all) {
 }
 
 /** A list that follows the outbox. */
-async function listed(screen, wanted) {
+async function listed(screen, wanted, receivers) {
   const [box, note] = [h('div.list', { 'aria-live': 'polite' }), h('div')];
   let shown;
   await (refresh = async () => {
@@ -136,7 +140,7 @@ async function listed(screen, wanted) {
         some.length &&
           h(
             'ul.card.rows',
-            some.reverse().map(scan => row(screen, scan, some)),
+            some.reverse().map(scan => row(screen, scan, some, receivers)),
           ),
       ]),
     );
@@ -178,7 +182,7 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
       scanner(add),
       form('work.add', data => add(data.get('code').trim()), typed, '.plain'),
     ),
-    await listed(screen, open),
+    await listed(screen, open, receivers),
     form('work.record', record, [
       hasAddressee(act) && receiverChoice(receivers),
       packFields(step),
@@ -204,7 +208,7 @@ export async function work(screen, act) {
     acts.map(one => link('work.' + one, '#work/' + one, '.plain')),
     ofPacks.map(({ step, label }) => h('a.btn.plain', { href: '#work/' + step, 'data-testid': 'work.' + step }, label)),
     further,
-    await listed(screen, scan => scan.account === worker.account),
+    await listed(screen, scan => scan.account === worker.account, worker.receivers),
     others && aside('work.others', others),
     h('a.text', { href: '#work/place' }, say('work.place', place.name)),
   );

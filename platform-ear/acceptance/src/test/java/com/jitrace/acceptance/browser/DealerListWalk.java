@@ -6,6 +6,7 @@ import com.jitrace.acceptance.FreshBrand;
 import com.microsoft.playwright.Page;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.Assertions;
 
 /** A channel manager imports a dealer list in Chinese, finds dealers by number, ships to two, and lets one sign in. */
 record DealerListWalk(BrandOffice office) {
@@ -25,6 +26,7 @@ record DealerListWalk(BrandOffice office) {
         desk.click("renew").shown("dealers-link");
         assertThat(page.getByTestId("link")).containsText("/console/join.xhtml?token=");
         endAndHandOn(desk);
+        reportASale(desk, goods.code(1));
     }
 
     private void importTheList(Desk desk) {
@@ -93,6 +95,15 @@ record DealerListWalk(BrandOffice office) {
         assertThat(page.locator("main table").first()).not().containsText("示例商贸61号");
         assertThat(page.locator("main table").first()).containsText("示例商贸62号");
         desk.shown("dealers-goods");
+    }
+
+    private void reportASale(Desk desk, String code) {
+        office.go(desk, "goods").fill("codes", code).click("act-partner-sale").click("partner-sale");
+        assertThat(desk.page().locator("#dialog-scan")).containsText("请选择售出地区");
+        desk.fill("sold-in", "汕头市").click("partner-sale").isTold("已记录经销商售出");
+        office.program.settle();
+        Assertions.assertThat(ProofPanel.check(office.site.browser(), office.site.url() + "/c/" + code, same -> same))
+                .startsWith("ok: ");
     }
 
     private void endAndHandOn(Desk desk) {

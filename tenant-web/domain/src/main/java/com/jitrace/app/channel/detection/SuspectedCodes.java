@@ -14,8 +14,10 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReportedSteps;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -89,12 +91,27 @@ class SuspectedCodes implements Subscriber {
                 // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
                 strength(history, checks, histories.furtherChecksOfDays(ref, index)),
-                names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
+                names.partner(dealer(session, ref, index, state)),
                 new AlertFinding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
                 new AlertFinding.Extent(1, checks, histories.places(ref, index)),
                 reasons(history.score()));
         boolean corroborated = finding.strength() != Strength.WEAK || history.sources() >= CORROBORATED_FROM_SOURCES;
         return Optional.of(corroborated ? finding : finding.uncorroborated());
+    }
+
+    /** After a buyer's registration or a reported sale, the record has the brand in the place of a dealer that records nothing. */
+    private String dealer(Session session, String ref, int index, ItemState state) {
+        if (!state.status().equals(ItemState.SOLD)) {
+            return state.custody().holder();
+        }
+        List<ItemEvent> way = model.journey(session, ref, index);
+        for (int at = way.size() - 1; at >= 0; at--) {
+            if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
+                String reported = new ReportedSteps(way).partner(at);
+                return reported.isEmpty() ? way.get(at).prior().custody().holder() : reported;
+            }
+        }
+        return state.custody().holder();
     }
 
     private static Strength strength(History history, int checks, long furtherChecks) {

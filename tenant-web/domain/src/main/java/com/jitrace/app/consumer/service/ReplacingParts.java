@@ -101,7 +101,7 @@ public class ReplacingParts {
                 TimeZones.day(unitOfWork.now(), ""),
                 name + ": " + number(swap.oldPart()) + " → " + number(swap.newPart()),
                 swap.holder(),
-                unitOfWork.user().organisationName(),
+                books.workshopName(swap.item().brand(), swap.holder()),
                 false);
     }
 

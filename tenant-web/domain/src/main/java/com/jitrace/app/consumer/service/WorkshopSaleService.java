@@ -9,7 +9,6 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -19,14 +18,12 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class WorkshopSaleService {
-    private final UnitOfWork unitOfWork;
     private final WritingServiceBooks books;
     private final ReportedSaleService sales;
     private final Events events;
 
     @Inject
-    WorkshopSaleService(UnitOfWork unitOfWork, WritingServiceBooks books, ReportedSaleService sales, Events events) {
-        this.unitOfWork = unitOfWork;
+    WorkshopSaleService(WritingServiceBooks books, ReportedSaleService sales, Events events) {
         this.books = books;
         this.sales = sales;
         this.events = events;
@@ -34,11 +31,11 @@ public class WorkshopSaleService {
 
     /** Takes the place and the day from the customer. A workshop is not told who has the item according to the record. */
     public Optional<CareRefusal> report(String scanned, PlaceInput where, LocalDate day) {
-        Optional<OwnableItem> found = books.open(scanned).map(WritingServiceBooks.OpenBook::item);
+        Optional<WritingServiceBooks.OpenBook> found = books.open(scanned);
         if (found.isEmpty()) {
             return Optional.of(CareRefusal.NOT_A_WORKSHOP);
         }
-        OwnableItem item = found.get();
+        OwnableItem item = found.get().item();
         if (item.verdict().sale().isPresent()) {
             return Optional.of(CareRefusal.SOLD_ALREADY);
         } else if (item.checked().way().mark().isLoss()) {
@@ -47,12 +44,12 @@ public class WorkshopSaleService {
             return Optional.of(CareRefusal.SALE_DAY);
         }
         String number = item.issued().ref() + " #" + (item.issued().index() + 1);
+        String workshop = books.workshopName(item.issued().brand(), found.get().party());
         Recorded recorded = sales.record(
                 item.issued(),
                 where,
                 day,
-                sent -> events.publish(new WorkshopSaleReported(
-                        sent.outboxIds().getFirst(), number, unitOfWork.user().organisationName())));
+                sent -> events.publish(new WorkshopSaleReported(sent.outboxIds().getFirst(), number, workshop)));
         return recorded instanceof Recorded.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
     }
 

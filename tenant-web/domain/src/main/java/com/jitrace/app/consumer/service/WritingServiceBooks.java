@@ -10,7 +10,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.partner.PartnerRows;
 import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -93,6 +95,13 @@ public class WritingServiceBooks {
         return !organisations.hasEnded(item.brand()) && unitOfWork.readDatabaseOf(item.brand(), rights::number) > 0;
     }
 
+    /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
+    String workshopName(OrganisationId brand, String party) {
+        return unitOfWork
+                .readDatabaseOf(brand, session -> new PartnerRows(session).name(party))
+                .orElse(unitOfWork.user().organisationName());
+    }
+
     /** The same entry again changes nothing. */
     public Optional<CareRefusal> write(String scanned, ServiceEntry.ServiceKind kind, LocalDate day, String words) {
         Optional<OpenBook> book = open(scanned);
@@ -106,7 +115,7 @@ public class WritingServiceBooks {
                 day,
                 words.strip(),
                 book.get().party(),
-                unitOfWork.user().organisationName(),
+                workshopName(item.issued().brand(), book.get().party()),
                 false);
         return fault(item, entry)
                 .or(() -> unitOfWork.inDatabaseOf(item.issued().brand(), session -> add(session, item, entry)));

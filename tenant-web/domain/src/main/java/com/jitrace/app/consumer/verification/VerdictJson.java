@@ -7,6 +7,7 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonArrayBuilder;
@@ -231,7 +232,9 @@ public final class VerdictJson {
 
     private static JsonArrayBuilder journey(Verdict verdict) {
         JsonArrayBuilder steps = JsonFactory.array();
-        for (Verdict.Step step : verdict.journey()) {
+        ReportedSteps reported = new ReportedSteps(verdict.events());
+        for (int at = 0; at < verdict.journey().size(); at++) {
+            Verdict.Step step = verdict.journey().get(at);
             JsonObjectBuilder json = JsonFactory.object()
                     .add("act", step.event().act())
                     .add("time", step.event().blockTime())
@@ -242,6 +245,9 @@ public final class VerdictJson {
                     .add("by", step.byBrand() ? "brand" : "partner")
                     .add("entry", step.event().leafIndex());
             step.division().ifPresent(division -> json.add("division", division));
+            if (reported.isMeans(at)) {
+                json.add("means", true);
+            }
             steps.add(json);
         }
         return steps;

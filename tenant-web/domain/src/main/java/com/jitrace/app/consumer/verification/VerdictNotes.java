@@ -71,7 +71,10 @@ final class VerdictNotes {
 
     private List<String> freshness() {
         List<String> notes = new ArrayList<>();
-        verdict.record().waiting().forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
+        // the page has told of an opening already
+        verdict.record().waiting().stream()
+                .filter(act -> !act.equals("observe") || !verdict.isSaid(VerdictRules.OPENED))
+                .forEach(act -> notes.add(text.say("note.waiting", text.say("act." + act))));
         if (verdict.record().still()) {
             notes.add(text.say("note.still"));
         }

@@ -75,8 +75,19 @@ public final class Wording {
 
     /** Whether the answer, a pack or a note advises caution. */
     public boolean warns() {
-        return List.of("red", "amber").contains(colour())
-                || verdict.packs().findings().stream().anyMatch(finding -> !finding.isNote())
+        return List.of("red", "amber").contains(colour()) || hasWarningNote();
+    }
+
+    /** Whether it warns of nothing but that the item has an owner. */
+    public boolean warnsOnlyOfOwner() {
+        return verdict.owner().isPresent()
+                && variant.equals(Variant.ofSale(verdict))
+                && !verdict.isOpenedByOthers()
+                && !hasWarningNote();
+    }
+
+    private boolean hasWarningNote() {
+        return verdict.packs().findings().stream().anyMatch(finding -> !finding.isNote())
                 || verdict.label().isExpired()
                 || Stream.of(VerdictRules.PART_HELD, VerdictRules.PART_RECALLED, VerdictRules.PARTNER_ENDED)
                         .anyMatch(verdict::isSaid)

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.despatch.DespatchBook;
 import com.jitrace.app.goods.lot.LotDays;
@@ -16,6 +17,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,9 +35,17 @@ class ActionChecks {
     private final Lots lots;
     private final LaterReturns returns;
     private final ShipmentSteps shipments;
+    private final Organisations organisations;
 
     @Inject
-    ActionChecks(Databases databases, Partners partners, Lots lots, LaterReturns returns, ShipmentSteps shipments) {
+    ActionChecks(
+            Databases databases,
+            Partners partners,
+            Lots lots,
+            LaterReturns returns,
+            ShipmentSteps shipments,
+            Organisations organisations) {
+        this.organisations = organisations;
         this.shipments = shipments;
         this.databases = databases;
         this.partners = partners;
@@ -50,7 +60,9 @@ class ActionChecks {
                 case Action.Release release ->
                     ofRelease(draft, one, release).stream().toList();
                 case Action.Ship ship -> ofShipment(draft, one, ship, openWays);
-                case Action.Pack pack -> ofPacking(draft, pack).stream().toList();
+                case Action.Pack pack ->
+                    ofBarcode(one, pack).or(() -> ofPacking(draft, pack)).stream()
+                            .toList();
                 default -> List.of();
             };
             refusals.forEach(one::refuse);
@@ -99,6 +111,19 @@ class ActionChecks {
                 .allMatch(from ->
                         openWays.computeIfAbsent(from.id() + ship.to(), first -> partners.mayShip(from, ship.to())));
         return allowed ? DespatchBook.refusals(ship.advice()) : List.of(new Refusal("", "partners.not-for-shipping"));
+    }
+
+    /** The brand's GTIN on a carton is the same on each. */
+    private Optional<Refusal> ofBarcode(PlannedStep one, Action.Pack pack) {
+        return pack.label()
+                .map(UnitNumber::value)
+                .filter(number -> Gtin.read(number)
+                        .filter(gtin -> one.goods.stream()
+                                .flatMap(share ->
+                                        organisations.find(share.party().tenant()).stream())
+                                .anyMatch(brand -> gtin.isUnder(brand.prefixes())))
+                        .isPresent())
+                .map(number -> new Refusal(number, "capture.sscc-is-gtin"));
     }
 
     /** A number can be used again after a year, or when its unit is empty. */

@@ -2,9 +2,12 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Holdings;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.Session;
@@ -21,9 +24,18 @@ public class PartnerGoodsQueries {
         this.labels = labels;
     }
 
-    /** Those of these parties that record nothing. */
+    /** Those of these parties that record nothing, also if a restore has lost their rows in the directory. */
     public Set<String> silentAmong(Collection<String> parties) {
-        return Arrivals.silentAmong(session, parties);
+        Set<String> silent = new HashSet<>(Arrivals.silentAmong(session, parties));
+        if (!silent.containsAll(parties)) {
+            silent.addAll(Sql.of(
+                            "SELECT a.addressee FROM (?) a WHERE a.addressee IN (?) AND NOT ?",
+                            Holdings.addressees(),
+                            parties,
+                            Holdings.hasHeldGoods("a.addressee"))
+                    .texts(session));
+        }
+        return silent;
     }
 
     /** By the unit's id; one without a label is left out. */

@@ -13,6 +13,8 @@ public final class RegistrationNumber {
     private static final int CHARACTERS_MAX = 40;
     private static final Pattern ANY = Pattern.compile("[\\p{L}\\p{N} .,/()-]{0," + CHARACTERS_MAX + "}");
     private static final Pattern CREDIT_CODE = Pattern.compile("[0-9A-Z]{2}[0-9]{6}[0-9A-Z]{10}");
+    private static final Pattern CREDIT_CODE_OF_WRONG_LENGTH =
+            Pattern.compile("9[123][0-9]{6}[0-9A-Z]{9}([0-9A-Z]{2})?");
     private static final String SYMBOLS = "0123456789ABCDEFGHJKLMNPQRTUWXY";
 
     private RegistrationNumber() {}
@@ -28,6 +30,9 @@ public final class RegistrationNumber {
     public static Optional<String> fault(String number) {
         if (CREDIT_CODE.matcher(number).matches()) {
             return hasRightCheck(number) ? Optional.empty() : Optional.of("registration.check-bad");
+        }
+        if (CREDIT_CODE_OF_WRONG_LENGTH.matcher(number).matches()) {
+            return Optional.of("registration.check-bad");
         }
         return ANY.matcher(number).matches() ? Optional.empty() : Optional.of("registration.bad");
     }

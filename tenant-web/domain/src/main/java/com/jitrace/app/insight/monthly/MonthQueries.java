@@ -113,6 +113,8 @@ final class MonthQueries {
         };
         if (one.act().equals("release")) {
             sums.products().merge(one.subject(), supply, Scans::plus);
+        } else if (one.act().equals("back") && !territory.isEmpty()) {
+            sums.markets().merge(territory.substring(0, 2), new Scans(0, 0, -one.items()), Scans::plus);
         } else if (one.byBrand() && !area.isEmpty()) {
             sums.markets().merge(area.substring(0, 2), supply, Scans::plus);
         }

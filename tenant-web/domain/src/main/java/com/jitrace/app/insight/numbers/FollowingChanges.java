@@ -122,7 +122,7 @@ public class FollowingChanges {
     public List<Happening> newest() {
         return databases.of(user.required().organisation(), session -> {
             List<Long> leaves = Sql.of(
-                            "SELECT leaf_index FROM rm_event WHERE part = 0 ORDER BY leaf_index DESC LIMIT ?",
+                            "SELECT leaf_index FROM rm_event WHERE part = 0 AND (from_party = '' OR to_party <> author) ORDER BY leaf_index DESC LIMIT ?",
                             NEWEST_MAX)
                     .list(session, row -> row.getLong(1));
             return Sql.of(

@@ -97,7 +97,13 @@ public class Partners {
 
     /** All to whom an organisation can ship: its own partners, its brands, and the partners that those let it see. */
     public List<Addressee> addressees(OrganisationId self) {
-        return search(self, "", Integer.MAX_VALUE);
+        return lasting(
+                partnerships.lasting(self).stream()
+                        .flatMap(party -> receivers(self, party.tenant()).stream())
+                        .distinct()
+                        .toList()
+                        .iterator(),
+                Integer.MAX_VALUE);
     }
 
     /** The first of them that a {@linkplain PartnerDirectory#search search} finds. */
@@ -110,15 +116,19 @@ public class Partners {
                 .distinct()
                 .map(one -> new PartnerEntry(one.party(), one.name(), "", PartnerDetails.NONE))
                 .toList());
-        return lasting(Stream.concat(own.search(text), others.search(text)).iterator(), countMax);
+        return lasting(
+                Stream.concat(own.search(text), others.search(text))
+                        .map(PartnerEntry::asAddressee)
+                        .iterator(),
+                countMax);
     }
 
-    private List<Addressee> lasting(Iterator<PartnerEntry> candidates, int countMax) {
+    private List<Addressee> lasting(Iterator<Addressee> candidates, int countMax) {
         List<Addressee> found = new ArrayList<>();
         while (candidates.hasNext() && found.size() < countMax) {
             List<Addressee> some = new ArrayList<>();
             while (candidates.hasNext() && some.size() < Math.min(STATES_PER_QUERY_MAX, countMax - found.size())) {
-                some.add(candidates.next().asAddressee());
+                some.add(candidates.next());
             }
             Function<String, PartnershipState> states =
                     partnerships.states(some.stream().map(Addressee::party).toList());

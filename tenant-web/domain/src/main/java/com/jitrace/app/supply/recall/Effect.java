@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param builtIn of them: parts built into another item
  * @param cancelled of them: cancelled or destroyed
  * @param held unsold items by the party id of their holder
+ * @param addressed the items on the way by the party id of their addressee
  * @param sold sold items by ISO 3166-2 region; "" where none was recorded
  */
 public record Effect(
@@ -23,11 +24,13 @@ public record Effect(
         long builtIn,
         long cancelled,
         Map<String, Long> held,
+        Map<String, Long> addressed,
         Map<String, Long> sold) {
-    static final Effect NOTHING = new Effect(0, 0, 0, 0, 0, Map.of(), Map.of());
+    static final Effect NOTHING = new Effect(0, 0, 0, 0, 0, Map.of(), Map.of(), Map.of());
 
     public Effect {
         held = Map.copyOf(held);
+        addressed = Map.copyOf(addressed);
         sold = Map.copyOf(sold);
     }
 
@@ -46,7 +49,7 @@ public record Effect(
         ItemState state = run.state();
         return switch (state.status()) {
             case ItemState.ISSUED ->
-                new Effect(items + count, notReleased + count, onTheWay, builtIn, cancelled, held, sold);
+                new Effect(items + count, notReleased + count, onTheWay, builtIn, cancelled, held, addressed, sold);
             case ItemState.SOLD ->
                 new Effect(
                         items + count,
@@ -55,6 +58,7 @@ public record Effect(
                         builtIn,
                         cancelled,
                         held,
+                        addressed,
                         plus(sold, state.region(), count));
             case ItemState.RELEASED ->
                 state.addressee().isEmpty()
@@ -65,11 +69,21 @@ public record Effect(
                                 builtIn,
                                 cancelled,
                                 plus(held, state.custodian(), count),
+                                addressed,
                                 sold)
-                        : new Effect(items + count, notReleased, onTheWay + count, builtIn, cancelled, held, sold);
+                        : new Effect(
+                                items + count,
+                                notReleased,
+                                onTheWay + count,
+                                builtIn,
+                                cancelled,
+                                held,
+                                plus(addressed, state.addressee(), count),
+                                sold);
             case ItemState.CONSUMED ->
-                new Effect(items + count, notReleased, onTheWay, builtIn + count, cancelled, held, sold);
-            default -> new Effect(items + count, notReleased, onTheWay, builtIn, cancelled + count, held, sold);
+                new Effect(items + count, notReleased, onTheWay, builtIn + count, cancelled, held, addressed, sold);
+            default ->
+                new Effect(items + count, notReleased, onTheWay, builtIn, cancelled + count, held, addressed, sold);
         };
     }
 

@@ -8,13 +8,13 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SaleQueries;
-import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,28 +38,37 @@ class RecalledSaleQueries {
         this.model = model;
     }
 
-    /** The parties that have recorded sales of items that a recall of this block covers. */
+    /** The parties that have sold items that a recall of this block covers, also if the brand recorded it for them. */
     Set<String> sellers(long blockTime) {
-        List<Scope> scopes = inForce()
+        List<OwnRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
-                .map(recall -> RecallSubjects.scope(recall.inForce()))
                 .toList();
-        return new AffectedItems(model, session)
-                .states(scopes).stream()
+        Set<String> sellers = new AffectedItems(model, session)
+                        .states(recalls.stream()
+                                .map(recall -> RecallSubjects.scope(recall.inForce()))
+                                .toList())
+                        .stream()
                         .filter(state -> state.status().equals(ItemState.SOLD))
                         .map(ItemState::custodian)
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(HashSet::new));
+        find(recalls, "", Integer.MAX_VALUE)
+                .forEach(one -> sellers.add(one.sale().seller()));
+        return sellers;
     }
 
-    /** Those that this party has recorded: the newest recall first, and in each batch the newest sale. */
+    /** Those that this party has recorded, or the brand for it: the newest recall first, and in each batch the newest sale. */
     List<RecalledSale> recordedBy(String party, int rowsMax) {
+        return describe(find(inForce().toList().reversed(), party, rowsMax));
+    }
+
+    /** @param party "" for the brand */
+    private List<Found> find(List<OwnRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
-        for (OwnRecall recall : inForce().toList().reversed()) {
+        for (OwnRecall recall : recalls) {
             new TreeMap<>(new AffectedItems(model, session).indices(RecallSubjects.scope(recall.inForce())))
-                    .forEach((ref, recalled) ->
-                            find(recall.id(), ref, soldBy(party, ref, recalled), party, found, rowsMax));
+                    .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
         }
-        return describe(found);
+        return found;
     }
 
     private Stream<OwnRecall> inForce() {
@@ -67,30 +76,35 @@ class RecalledSaleQueries {
                 .filter(recall -> !recall.inForce().isEmpty());
     }
 
-    private BitSet soldBy(String party, String ref, BitSet recalled) {
+    private BitSet soldBy(List<String> authors, String ref, BitSet recalled) {
         BitSet sold = new BitSet();
         model.runs(session, ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD)
-                        && run.state().custodian().equals(party))
+                        && authors.contains(run.state().custodian()))
                 .forEach(run -> sold.set(run.first(), run.last() + 1));
         sold.and(recalled);
         return sold;
     }
 
     /** An item that came back and was sold again counts by its last sale. */
-    private void find(long recall, String ref, BitSet open, String party, List<Found> found, int rowsMax) {
+    private void find(long recall, String ref, BitSet recalled, String party, List<Found> found, int rowsMax) {
+        List<String> authors = List.of(
+                party, model.batch(session, ref).map(CertifiedBatch::brand).orElse(party));
+        BitSet open = soldBy(authors, ref, recalled);
         if (open.isEmpty() || found.size() >= rowsMax) {
             return;
         }
         new SaleQueries(session)
-                .of(party, ref, open.nextSetBit(0), open.length() - 1)
+                .of(authors, ref, open.nextSetBit(0), open.length() - 1)
                 .takeWhile(sale -> !open.isEmpty() && found.size() < rowsMax)
                 .forEach(sale -> {
                     for (int first = open.nextSetBit(sale.firstIndex());
                             first >= 0 && first <= sale.lastIndex();
                             first = open.nextSetBit(first)) {
                         int last = Math.min(sale.lastIndex(), open.nextClearBit(first) - 1);
-                        found.add(new Found(recall, ref, new Run.Span(first, last), sale));
+                        if (party.isEmpty() || party.equals(sale.author()) || party.equals(sale.seller())) {
+                            found.add(new Found(recall, ref, new Run.Span(first, last), sale));
+                        }
                         open.clear(first, last + 1);
                     }
                 });

@@ -65,6 +65,10 @@ final class Journal {
         return seen;
     }
 
+    boolean isOwn(String party) {
+        return slice.own().contains(party);
+    }
+
     Units units() {
         return new Units(session);
     }

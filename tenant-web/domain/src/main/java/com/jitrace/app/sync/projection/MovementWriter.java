@@ -85,12 +85,15 @@ final class MovementWriter {
                 released(state, author, step).withLot(commission.lot().orElse(""));
             case Ship ship ->
                 state.withStatus(ItemState.RELEASED)
-                        .withCustodian(ship.from().orElse(author))
+                        .withCustodian(
+                                takesBackFromUs(ship, state)
+                                        ? state.addressee()
+                                        : ship.from().orElse(author))
                         .withAddressee(ship.to())
                         .withUnit("");
             case Receive receive -> released(state, author, step).withAddressee("");
             case Sell sell -> state.withCustodian(author).soldIn(step.region());
-            case Return back -> released(state, author, step).withRegion("");
+            case Return back -> released(state, author, step).withRegion("").withAddressee("");
             case Cancel cancel ->
                 state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");
             case Destroy destroy ->
@@ -99,6 +102,13 @@ final class MovementWriter {
             case AssignLot assignment -> state.withLot(assignment.lot());
             case Correct correct -> throw new IllegalStateException("a correction restores an earlier state");
         };
+    }
+
+    /** The addressee from which a brand takes goods back stays their holder in its own read model, so that it sees the brand's receipt. */
+    private boolean takesBackFromUs(Ship ship, ItemState state) {
+        return ship.from().filter(ship.to()::equals).isPresent()
+                && journal.isOwn(state.addressee())
+                && !journal.isOwn(ship.to());
     }
 
     private static ItemState released(ItemState state, String author, Journal.Step step) {

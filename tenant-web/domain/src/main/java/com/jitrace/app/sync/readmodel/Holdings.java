@@ -44,7 +44,7 @@ public final class Holdings {
                 SELECT e.to_party, e.entry, MIN(IF(e.captured_at > 0, e.captured_at, e.block_time)) AS shipped_at,
                   SUM(LEAST(e.last_index, r.last_index) - GREATEST(e.first_index, r.first_index) + 1) AS items
                 FROM rm_run r JOIN rm_event e ON e.ref = r.ref AND e.act = 'ship' AND e.first_index <= r.last_index AND e.last_index >= r.first_index
-                WHERE r.lot IN (?) AND NOT 'correct' <=> (SELECT n.act FROM rm_event n WHERE n.ref = e.ref AND n.act IN ('ship', 'receive', 'correct')
+                WHERE r.lot IN (?) AND (e.from_party = '' OR e.to_party <> e.author) AND NOT 'correct' <=> (SELECT n.act FROM rm_event n WHERE n.ref = e.ref AND n.act IN ('ship', 'receive', 'correct')
                   AND e.first_index BETWEEN n.first_index AND n.last_index AND n.leaf_index > e.leaf_index ORDER BY n.leaf_index LIMIT 1)
                 GROUP BY e.to_party, e.entry""", lots);
     }

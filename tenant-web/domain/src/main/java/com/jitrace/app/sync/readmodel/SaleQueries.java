@@ -1,7 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
-import java.util.BitSet;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -28,14 +29,14 @@ public record SaleQueries(Session session) {
 
     record SaleStep(boolean sold, int firstIndex, int lastIndex) {}
 
-    /** An author's sales among the items {@code first} to {@code last} of a batch, the newest first. They are read as they are needed. */
-    public Stream<Sale> of(String author, String ref, int first, int last) {
+    /** The sales of these authors among the items {@code first} to {@code last} of a batch, the newest first. They are read as they are needed. */
+    public Stream<Sale> of(Collection<String> authors, String ref, int first, int last) {
         Sql wanted = Sql.of(
-                "e.ref = ? AND e.act = 'sell' AND e.first_index <= ? AND e.last_index >= ? AND e.author = ?",
+                "e.ref = ? AND e.act = 'sell' AND e.first_index <= ? AND e.last_index >= ? AND e.author IN (?)",
                 ref,
                 last,
                 first,
-                author);
+                authors);
         return Stream.iterate(
                         page(wanted),
                         page -> !page.isEmpty(),

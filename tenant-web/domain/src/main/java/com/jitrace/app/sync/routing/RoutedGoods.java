@@ -101,6 +101,11 @@ final class RoutedGoods {
             case Commission commission -> heldBy(author, state);
             case Receive receive -> heldBy(author, state);
             case Return back -> heldBy(author, state);
+            // the addressee from which a brand takes goods back must hear of the brand's receipt
+            case Ship ship
+            when ship.from().filter(ship.to()::equals).isPresent()
+                    && !state.addressee().isEmpty() ->
+                state.withCustodian(state.addressee()).withAddressee(ship.to()).withUnit("");
             case Ship ship ->
                 state.withCustodian(ship.from().orElse(author))
                         .withAddressee(ship.to())

@@ -42,7 +42,7 @@ class CapCodesIT {
         Reply design = BRAND.user
                 .post(
                         "label-designs",
-                        Body.of("name", "Cap")
+                        Body.of("name", "Cap with a QR code")
                                 .and("stock", "ROLL")
                                 .and("width", 18)
                                 .and("height", 20)

@@ -37,6 +37,7 @@ public class GoodsPage {
     private String codes = "";
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
+    private final PlaceForm soldIn = new PlaceForm();
     private final AdviceForm numbers = new AdviceForm();
     private String expires = "";
     private String soldOn = "";
@@ -75,16 +76,17 @@ public class GoodsPage {
 
     /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
     public @Nullable String record() {
-        place.where().filter(own -> !here.text("act").equals("partner-sale")).ifPresent(choices::keepPlace);
+        place.where().ifPresent(choices::keepPlace);
         return switch (here.text("act")) {
             case "release" -> release();
             case "ship" -> ship(ShipGoods.PartialCase.ASK);
             case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
             case "sell" -> sell();
             case "return" -> submit("return", where -> new ReturnGoods(contents(), where));
-            case "partner-return" -> submit("receive", where -> new ForPartner(new ReceiveGoods(contents(), where)));
+            case "partner-return" ->
+                submit("partner-return", where -> new ForPartner(new ReceiveGoods(contents(), where)));
             case "partner-transfer" -> ship(ShipGoods.PartialCase.ASK);
-            case "partner-sale" -> sell();
+            case "partner-sale" -> reportSale();
             case "pack" -> submit("pack", this::packing);
             case "unpack" -> unpack();
             default -> shell.refuse(shell.say("rows.no-act"));
@@ -119,12 +121,12 @@ public class GoodsPage {
     private @Nullable String ship(ShipGoods.PartialCase partialCase) {
         return to.isEmpty()
                 ? shell.refuseAt("to", shell.say("goods.no-addressee"))
-                : submit("ship", where -> shipment(where, partialCase));
+                : submit(isTransfer() ? "partner-transfer" : "ship", where -> shipment(where, partialCase));
     }
 
     /** The place of the person who records a transfer is not that of the goods. */
     private MovementCommand shipment(Optional<PlaceInput> where, ShipGoods.PartialCase partialCase) {
-        boolean transfer = here.text("act").equals("partner-transfer");
+        boolean transfer = isTransfer();
         ShipGoods shipment =
                 new ShipGoods(contents(), to, transfer ? Optional.empty() : where, partialCase).with(numbers.advice());
         return transfer ? new ForPartner(shipment) : shipment;
@@ -133,13 +135,32 @@ public class GoodsPage {
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
                 ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
-                : submit("sell", where -> sale(where.orElseThrow()));
+                : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
     }
 
-    private MovementCommand sale(PlaceInput where) {
-        return here.text("act").equals("partner-sale")
-                ? new ForPartner(SellGoods.on(named(soldOn).map(LocalDate::parse), contents(), where, choices.now()))
-                : new SellGoods(contents(), where);
+    private boolean isTransfer() {
+        return here.text("act").equals("partner-transfer");
+    }
+
+    /** It has a field of its own, because the other one is filled in with the brand's place. */
+    private @Nullable String reportSale() {
+        if (soldIn.where().isEmpty()) {
+            String near = soldIn.meant(shell.text().language());
+            return shell.refuseAt(
+                    "sold-in",
+                    near.isEmpty()
+                            ? shell.say("goods.no-region")
+                            : shell.say("goods.place-which", soldIn.typed(), near));
+        }
+        return submitter.submit(
+                "partner-sale",
+                soldIn,
+                where -> new ForPartner(SellGoods.on(
+                        named(soldOn).map(LocalDate::parse), contents(), where.orElseThrow(), choices.now())));
+    }
+
+    public PlaceForm getSoldIn() {
+        return soldIn;
     }
 
     /** Packs the named goods into a new unit, or into the named one. */

@@ -13,6 +13,7 @@ import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public class MovementSubmitter {
     private static final String SHIP_WHOLE = "ship-whole";
     private static final String RELEASE_AND_PACK = "release-pack";
+
+    private static final Map<String, String> STEPS_FOR_PARTNERS =
+            Map.of("partner-return", "receive", "partner-transfer", "ship", "partner-sale", "sell");
 
     private String offered = "";
 
@@ -46,13 +50,20 @@ public class MovementSubmitter {
         if (place.unread()) {
             return outcome.noPlace(place);
         }
-        Recorded recorded = movements.record(command.apply(place.where()), PackInputs.sent(act));
-        if (act.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
+        String step = STEPS_FOR_PARTNERS.getOrDefault(act, act);
+        Recorded recorded = movements.record(command.apply(place.where()), PackInputs.sent(step));
+        if (step.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
             offered = SHIP_WHOLE;
         } else if (act.equals("pack") && home.isReleasing() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
             offered = RELEASE_AND_PACK;
         }
-        return outcome.tell(here.page(), act, recorded);
+        String next = outcome.tell(here.page(), act, recorded);
+        if (home.isReleasing()
+                && act.equals(step)
+                && (isOnly(BlockReason.UNDER_WAY, recorded) || isOnly(BlockReason.NOT_SENT, recorded))) {
+            shell.refuse(shell.say("goods.dealer-steps"));
+        }
+        return next;
     }
 
     /**

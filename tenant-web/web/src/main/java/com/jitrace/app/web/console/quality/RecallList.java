@@ -14,13 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The brand's recalls, how far the one in the address has come, and the request to end one. */
 @Named
 @RequestScoped
 public class RecallList {
-    /** @param answer HELD, BACK, NONE, or OWN for the brand itself */
+    /** @param answer HELD, BACK, NONE, OWN for the brand itself, or SHIPPED for items without a receipt */
     public record HolderLine(String name, long items, String answer) {}
 
     private final Recalling recalling;
@@ -83,13 +84,19 @@ public class RecallList {
     public List<HolderLine> holders(RecallProgress recall) {
         Map<String, Long> items = new HashMap<>(recall.effect().held());
         recall.answers().keySet().forEach(party -> items.putIfAbsent(party, 0L));
-        return items.entrySet().stream()
-                .map(one -> new HolderLine(
-                        names.parties().getOrDefault(one.getKey(), shell.say("insight.other-partner")),
-                        one.getValue(),
-                        answer(recall, one.getKey())))
+        Stream<HolderLine> shipped = recall.effect().addressed().entrySet().stream()
+                .filter(one -> !names.ownParties().contains(one.getKey()))
+                .map(one -> line(one, "SHIPPED"));
+        return Stream.concat(items.entrySet().stream().map(one -> line(one, answer(recall, one.getKey()))), shipped)
                 .sorted(Comparator.comparing(HolderLine::name))
                 .toList();
+    }
+
+    private HolderLine line(Map.Entry<String, Long> items, String answer) {
+        return new HolderLine(
+                names.parties().getOrDefault(items.getKey(), shell.say("insight.other-partner")),
+                items.getValue(),
+                answer);
     }
 
     private String answer(RecallProgress recall, String party) {
@@ -103,7 +110,7 @@ public class RecallList {
     /** The items that are with the brand or with a holder that has answered. */
     public long secured(RecallProgress recall) {
         return holders(recall).stream()
-                .filter(line -> !line.answer().equals("NONE"))
+                .filter(line -> !List.of("NONE", "SHIPPED").contains(line.answer()))
                 .mapToLong(HolderLine::items)
                 .sum();
     }

@@ -12,6 +12,7 @@ import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.insight.Phrases;
 import com.jitrace.app.web.console.insight.TraceNames;
@@ -237,6 +238,7 @@ public class ItemViewPage {
     private List<Step> steps(List<ItemEvent> journey) {
         Map<Integer, String> jumps = ways.jumps(journey);
         return IntStream.range(0, journey.size())
+                .filter(i -> !new ReportedSteps(journey).isMeans(i))
                 .mapToObj(i -> {
                     ItemEvent event = journey.get(i);
                     return new Step(

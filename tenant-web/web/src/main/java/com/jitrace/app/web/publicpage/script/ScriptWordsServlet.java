@@ -48,7 +48,7 @@ public class ScriptWordsServlet extends HttpServlet {
 
     public static JsonObject words(Texts text) {
         JsonObjectBuilder words = JsonFactory.object();
-        Stream.of("check.", "verdict.", "act.", "why.status.", "note.", "m.backing.")
+        Stream.of("check.", "verdict.", "act.", "why.status.", "note.", "m.backing.", "journey.back-at-brand")
                 .forEach(prefix -> text.startingWith(prefix).forEach(words::add));
         MARKS.forEach((result, mark) -> words.add("mark." + result, text.say("mark." + mark)));
         return words.build();

@@ -144,7 +144,12 @@ public record VerdictAnswer(
             String by,
 
             @Schema(description = "The entry's index in the chain's log")
-            long entry) {}
+            long entry,
+
+            @Schema(
+                    description =
+                            "Present if it is only a means for the next entry, in a step that the brand recorded for a dealer")
+            Optional<Boolean> means) {}
 
     @Schema(description = "The pieces of one part number in the item")
     public record VerdictPart(

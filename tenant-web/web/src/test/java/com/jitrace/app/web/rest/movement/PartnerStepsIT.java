@@ -292,6 +292,10 @@ class PartnerStepsIT {
                         .faults())
                 .containsExactly("capture.sscc-in-use");
         assertThat(BRAND.user
+                        .post("packings", bottles.items(2, 2).and("sscc", bottles.gtin()))
+                        .faults())
+                .containsExactly("capture.sscc-is-gtin");
+        assertThat(BRAND.user
                         .post("packings", bottles.items(2, 2).and("sscc", "34012345000000001"))
                         .faults())
                 .as("an SSCC that has lost a digit")

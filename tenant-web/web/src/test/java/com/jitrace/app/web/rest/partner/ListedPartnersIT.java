@@ -172,6 +172,23 @@ class ListedPartnersIT {
     }
 
     @Test
+    void aDealerThatSignsInLaterChasesTakesBackAndResellsWhatTheBrandReportedForIt() {
+        String party = ADMIN.record("tiers", dealer("回头商行")).getString("party");
+        ADMIN.record("shipments", bottles.items(0, 2).and("to", party));
+        ADMIN.record("partner-sales", bottles.items(0, 1).in("汕头市"));
+        ApiClient dealer = join(link(ADMIN, party));
+        BRAND.approved("recalls", bottles.items(1, 1).and("reason", "Glass").and("remedy", "Return it"));
+        APPLICATION.settleAndPublish();
+
+        assertThat(dealer.list("recalled-sales")).singleElement().matches(sale -> sale.getInt("first") == 1);
+        assertThat(dealer.read("stock").getJsonArray("underWay")).isEmpty();
+        dealer.record("returns", Body.codes(bottles.code(0)).in("汕头市"));
+        dealer.record("sales", bottles.items(0, 0).in("汕头市"));
+        APPLICATION.deliverEvents();
+        assertThat(ADMIN.get("alerts").text()).doesNotContain("FOREIGN_RETURN");
+    }
+
+    @Test
     void aDistributorListsItsOwnShopsAndSeesNoDetails() {
         JsonObject admitted = ADMIN.record(
                 "tiers", dealer("总代商贸").and("login", "top@listed.example").and("admits", true));
