@@ -100,6 +100,11 @@ public final class Wording {
         return !warns() && (colour().equals("green") || isReassuring() || variant.equals(Variant.ofSale(verdict)));
     }
 
+    /** Also outside the territory, because a buyer would lie about their place if it cost the voucher. */
+    public boolean earnsVoucher() {
+        return isGoodNews() || (isMeantForOtherRegion() && !warns());
+    }
+
     /** What is said about the consumer's place and those of the item. */
     public PlaceWording places() {
         return new PlaceWording(verdict, text);

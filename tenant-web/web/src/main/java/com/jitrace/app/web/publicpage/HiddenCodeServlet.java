@@ -114,7 +114,9 @@ public class HiddenCodeServlet extends HttpServlet {
         boolean nothingToDo = verdict.unsealing().isPresent()
                 && attempt.voucher().isEmpty()
                 && page.productSection().offer().isEmpty();
-        if (page.warns() || nothingToDo || attempt.equals(HiddenCodeForm.Attempt.DONE)) {
+        if ((page.warns() && attempt.voucher().isEmpty())
+                || nothingToDo
+                || attempt.equals(HiddenCodeForm.Attempt.DONE)) {
             redirect(
                     response,
                     page.path() + page.inLanguage(page.text().language().tag()));

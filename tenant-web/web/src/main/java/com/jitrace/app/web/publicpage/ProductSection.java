@@ -57,7 +57,7 @@ public final class ProductSection {
 
     /** None or one. */
     public List<VoucherOffer> offer() {
-        return brand.offer().filter(any -> wording.isGoodNews()).stream().toList();
+        return brand.offer().filter(any -> wording.earnsVoucher()).stream().toList();
     }
 
     /** None or one. */

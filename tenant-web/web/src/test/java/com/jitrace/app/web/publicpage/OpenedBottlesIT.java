@@ -15,6 +15,7 @@ import com.jitrace.app.web.rest.AtOnce;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.OwnerKey;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
@@ -121,6 +122,20 @@ class OpenedBottlesIT {
                         .object()
                         .getString("sign"))
                 .isEqualTo("OPENED");
+    }
+
+    @Test
+    void aBuyerWhoRegistersFirstOrDrinksElsewhereGetsTheVoucher() {
+        Batch bottles = shipped(DEALER, 2);
+        BRAND.offerVouchers(bottles, "A", "B");
+        DEALER.distributor.record("receipts", bottles.all().in("CN-GD"));
+        DEALER.distributor.record("sales", bottles.items(0, 0).in("CN-GD"));
+        OwnerKey.claimed(bottles.code(0), Drinker.hiddenCode(bottles, 0));
+
+        assertThat(open(bottles, 0, SHANTOU)).contains(bottles.ref() + "-A");
+        assertThat(new Drinker().opens("/c/" + bottles.code(0))).doesNotContain("voucher-offer");
+        assertThat(new Drinker().opens("/c/" + bottles.code(1) + "?near=CN-4101"))
+                .contains("voucher-offer");
     }
 
     @Test
