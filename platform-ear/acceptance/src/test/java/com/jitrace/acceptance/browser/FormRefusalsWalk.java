@@ -37,9 +37,9 @@ final class FormRefusalsWalk {
         office.brandAt("partners")
                 .fill("name", "Southwest")
                 .fill("login", "southwest@" + site.gtin(1) + ".example")
-                .fill("places", "Sichuan, Atlantis")
+                .fill("places", "Sichuan, Qqqland")
                 .click("admit")
-                .isRefused("“Atlantis” names no place");
+                .isRefused("“Qqqland” names no place");
         office.brandAt("thresholds").fill("amberPoints", "20").click("dry-run").isRefused("from 50 to 200");
     }
 

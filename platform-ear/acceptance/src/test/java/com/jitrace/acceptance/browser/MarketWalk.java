@@ -31,7 +31,8 @@ record MarketWalk(BrandOffice office) {
         assertThat(page.getByTestId("answer")).containsText("Photos saved: 1");
 
         office.brandAt("alerts?q=corner");
-        assertThat(page.getByTestId("alert")).containsText("1 code was scanned at <b>Corner</b> shop, Toulouse");
+        assertThat(page.getByTestId("alert"))
+                .containsText("1 code was scanned at <b>Corner</b> shop. Places: Toulouse");
         brand.click("tick-alert")
                 .fill("close-reason", "With the police")
                 .click("close-ticked")

@@ -34,7 +34,10 @@ record Search(Map<String, Long> counts, long files, long bytes) {
             String tail = "";
             for (byte[] block = in.readNBytes(BLOCK_BYTES); block.length > 0; block = in.readNBytes(BLOCK_BYTES)) {
                 String text = tail + new String(block, StandardCharsets.ISO_8859_1);
-                Stream.of(words).filter(text::contains).forEach(word -> counts.merge(word, 1L, Long::sum));
+                Stream.of(words)
+                        .filter(word -> text.contains(
+                                new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)))
+                        .forEach(word -> counts.merge(word, 1L, Long::sum));
                 tail = text.substring(Math.max(0, text.length() - WORD_CHARACTERS_MAX));
                 bytes += block.length;
             }
