@@ -24,7 +24,7 @@ public class PartnerLinkService {
     /** Earlier links have ended; the token cannot be shown again. */
     public record Linked(String token) implements Outcome {}
 
-    /** The brand can have no further partner with an organisation now. */
+    /** The partnership has ended, or the brand can have no further partner with an organisation now. */
     public record NotLinked(FieldFault fault) implements Outcome {}
 
     /** It has an account already, or the caller's organisation did not add it. */
@@ -74,7 +74,9 @@ public class PartnerLinkService {
                 ? Optional.of(Suspension.REFUSAL)
                 : requests.againstNumber(brand)
                         .filter(any -> listed.organisationId().isEmpty());
-        if (refusal.isPresent()) {
+        if (partners.hasEnded(listed.partyId())) {
+            return new NotLinked(FieldFault.of("", "partners.ended-no-link"));
+        } else if (refusal.isPresent()) {
             return new NotLinked(FieldFault.of("", refusal.get()));
         }
         return outcome(partners.directory(brand)

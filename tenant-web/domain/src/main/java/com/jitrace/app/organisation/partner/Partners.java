@@ -183,6 +183,10 @@ public class Partners {
                                         || seen(session, toParty).contains(from.id())));
     }
 
+    public boolean hasEnded(String party) {
+        return partnerships.hasEnded(party);
+    }
+
     public boolean lasts(Party party) {
         return partnerships.lasts(party);
     }

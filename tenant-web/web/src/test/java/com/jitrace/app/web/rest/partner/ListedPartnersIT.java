@@ -92,6 +92,7 @@ class ListedPartnersIT {
         assertThat(only("C-2").getString("state")).isEqualTo("ENDED");
         assertThat(ADMIN.post("shipments", bottles.all().and("to", ended)).faults())
                 .containsExactly("partners.may-not-receive");
+        assertThat(ADMIN.send("POST", "tiers/" + ended + "/links").faults()).containsExactly("partners.ended-no-link");
         assertThat(ADMIN.get("work").text()).contains(soon).doesNotContain(ended);
 
         ADMIN.record("partners/" + ended + "/authorisations", TestPartner.scope("receive"));
