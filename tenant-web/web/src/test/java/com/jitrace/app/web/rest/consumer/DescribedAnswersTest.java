@@ -53,9 +53,13 @@ class DescribedAnswersTest {
         description.check(VerdictJson.of(withEverything(), Optional.empty(), Language.ENGLISH));
         Samples.Subject nothing = new Samples.Subject("", "", Optional.empty(), Optional.empty(), List.of());
         description.check(VerdictJson.of(Samples.of(State.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
-        // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials
+        // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials, PartnerStepsIT steps for dealers
         assertThat(description.neverSeen())
-                .containsExactly("VerdictAnswer.possibleRecalls", "VerdictAnswer.proof", "VerdictAnswer.serial");
+                .containsExactly(
+                        "VerdictAnswer.possibleRecalls",
+                        "VerdictAnswer.journey[].means",
+                        "VerdictAnswer.proof",
+                        "VerdictAnswer.serial");
     }
 
     @Test
