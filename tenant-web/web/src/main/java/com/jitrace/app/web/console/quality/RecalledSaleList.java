@@ -48,7 +48,11 @@ public class RecalledSaleList {
     }
 
     private List<RecalledSale> ofRecall(long recall) {
-        return recall < 0 ? List.of() : sales.asBrand().stream().filter(sale -> sale.recall() == recall).toList();
+        return recall < 0
+                ? List.of()
+                : sales.asBrand().stream()
+                        .filter(sale -> sale.recall() == recall)
+                        .toList();
     }
 
     private List<RecalledSale> ofPartner() {
