@@ -134,7 +134,7 @@ class OpenedBottlesIT {
 
         assertThat(open(bottles, 0, SHANTOU)).contains(bottles.ref() + "-A");
         assertThat(new Drinker().opens("/c/" + bottles.code(0))).doesNotContain("voucher-offer");
-        assertThat(new Drinker().opens("/c/" + bottles.code(1) + "?near=CN-4101"))
+        assertThat(new Drinker().opens("/c/" + bottles.code(1) + "?near=CN-4301"))
                 .contains("voucher-offer");
     }
 
@@ -200,9 +200,11 @@ class OpenedBottlesIT {
         dealer.distributor.record("receipts", bottles.all().in("CN-GD"));
         dealer.distributor.record("sales", bottles.items(1, 2).in("CN-GD"));
 
+        // other tests move the clock, so the brand may have a finished month
+        ReadingMonthlyReports reports = APPLICATION.the(ReadingMonthlyReports.class);
         MonthlyReport report = BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(ReadingMonthlyReports.class).read("", Texts.in(Language.CHINESE)));
+                () -> reports.read(reports.choices().getFirst().toString(), Texts.in(Language.CHINESE)));
         assertThat(report.channels().cities())
                 .filteredOn(line -> line.name().equals("河南省郑州市"))
                 .singleElement()
