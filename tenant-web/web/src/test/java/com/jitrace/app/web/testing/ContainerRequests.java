@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Does what a server does before the first filter: opens the request's beans, and asks the product who the caller is. */
 final class ContainerRequests extends HttpFilter {
     private static final long serialVersionUID = 1L;
-    private static final int DRAINED_BYTES_MAX = 64 << 10;
+    private static final int DRAINED_BYTES_MAX = 16 << 20;
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
