@@ -74,6 +74,11 @@ public interface IndustryPack {
         return List.of();
     }
 
+    /** The same for a pack that needs the circumstances. The platform calls this one. */
+    default List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        return checkStep(step, item);
+    }
+
     /** Reacts to a step that has become final, which is the newest of the item's steps. Each finding is sent to the brand as a notification. */
     default List<Finding> reactTo(ProcessStep step, ItemContext item) {
         return List.of();
@@ -82,6 +87,11 @@ public interface IndustryPack {
     /** Reasons that everybody reads beside a verdict. They cannot remove or soften what the platform says. */
     default List<Finding> verdictReasons(ItemContext item) {
         return List.of();
+    }
+
+    /** The same for a pack that needs the item's files. The platform calls this one. */
+    default List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return verdictReasons(item);
     }
 
     /** Sections of the consumer's page. */
