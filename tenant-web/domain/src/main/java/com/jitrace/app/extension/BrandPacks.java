@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 public final class BrandPacks {
     private final List<PackDescription> installed;
     private final List<PackChoice> choices;
-    private final List<BrandField> ownFields;
+    private final OwnRules own;
     private final List<EnabledPack> enabled;
 
-    BrandPacks(List<PackDescription> installed, List<PackChoice> choices, List<BrandField> ownFields) {
+    BrandPacks(List<PackDescription> installed, List<PackChoice> choices, OwnRules own) {
         this.installed = installed;
         this.choices = choices;
-        this.ownFields = ownFields;
+        this.own = own;
         this.enabled = installed.stream()
                 .flatMap(pack -> choices.stream()
                         .filter(choice -> choice.enabled() && choice.pack().equals(pack.id()))
@@ -32,6 +32,7 @@ public final class BrandPacks {
         return installed;
     }
 
+    /** Without the brand's own. */
     public List<EnabledPack> enabled() {
         return enabled;
     }
@@ -56,7 +57,7 @@ public final class BrandPacks {
     /** Whether a value is of a pack that is no longer installed, and that the brand has not switched off. */
     public boolean isOfMissingPack(String name) {
         String id = name.split("\\.", 2)[0];
-        return !id.equals(BrandField.PACK)
+        return !id.equals(OwnRules.PACK)
                 && installed.stream().noneMatch(pack -> pack.id().equals(id))
                 && choice(id).map(PackChoice::enabled).orElse(true);
     }
@@ -67,9 +68,8 @@ public final class BrandPacks {
                 .toList();
     }
 
-    /** With the retired ones. */
-    public List<BrandField> ownFields() {
-        return ownFields;
+    public OwnRules own() {
+        return own;
     }
 
     /** The fields whose values a product can take. */
@@ -82,9 +82,7 @@ public final class BrandPacks {
     }
 
     private List<FieldSet> withOwn(Stream<PackDescription> packs, Function<PackDescription, FieldSet> fields) {
-        PackDescription own = BrandField.asPack(
-                ownFields.stream().filter(field -> !field.retired()).toList());
-        return Stream.concat(packs, Stream.of(own))
+        return Stream.concat(packs, Stream.of(own.inputs()))
                 .map(fields)
                 .filter(set -> !set.attributes().isEmpty())
                 .toList();
@@ -92,8 +90,8 @@ public final class BrandPacks {
 
     /** The field of any installed pack or of the brand with this name, also if it takes no new values. */
     public Optional<PackField> field(String name) {
-        Stream<PackDescription> packs = name.startsWith(BrandField.PACK + ".")
-                ? Stream.of(BrandField.asPack(ownFields))
+        Stream<PackDescription> packs = name.startsWith(OwnRules.PACK + ".")
+                ? Stream.of(own.description())
                 : installed.stream().filter(pack -> pack.owns(name));
         return packs.flatMap(pack -> pack.allFields().fields().stream())
                 .filter(field -> field.name().equals(name))

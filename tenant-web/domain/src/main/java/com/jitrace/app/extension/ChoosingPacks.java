@@ -75,7 +75,7 @@ public class ChoosingPacks {
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
             choice.store(session);
-            new PackCursor(session).followChoices();
+            new PackCursor(session).follow(packs.of(session).own().file());
             return new ListOutcome.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
     }
@@ -83,10 +83,5 @@ public class ChoosingPacks {
     @Produces
     static FeatureUse useOfPackChoice() {
         return new FeatureUse(Feature.PACKS, "SELECT 1 FROM pack_choice");
-    }
-
-    @Produces
-    static FeatureUse useOfBrandField() {
-        return new FeatureUse(Feature.PACKS, "SELECT 1 FROM brand_field");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -11,14 +12,20 @@ import org.hibernate.Session;
 /** Finds and caches what each brand has switched on. */
 @ApplicationScoped
 public class EnabledPacks {
-    private static final QueryCache.Query<BrandPacks> CHOSEN = new QueryCache.Query<>("pack_choice", "brand_field");
+    /** Of a field or rule, with its texts in all languages. */
+    private static final int BYTES_PER_PART = 3_000;
+
+    private static final QueryCache.Query<BrandPacks> CHOSEN = new QueryCache.Query<>(
+ packs -> BYTES_PER_PART * (packs.own().file().allFields().size() + packs.own().file().rules().size()), "pack_choice", RuleSetRepository.TABLE);
 
     private final InstalledPacks installed;
     private final Databases databases;
     private final QueryCache cache;
+    private final RuleSetRepository ruleSets;
 
     @Inject
-    EnabledPacks(InstalledPacks installed, Databases databases, QueryCache cache) {
+    EnabledPacks(InstalledPacks installed, Databases databases, QueryCache cache, RuleSetRepository ruleSets) {
+        this.ruleSets = ruleSets;
         this.installed = installed;
         this.databases = databases;
         this.cache = cache;
@@ -35,6 +42,14 @@ public class EnabledPacks {
                 session,
                 CHOSEN,
                 List.of(),
-                () -> new BrandPacks(installed.all(), PackChoice.all(session), BrandField.all(session)));
+                () -> new BrandPacks(installed.all(), PackChoice.all(session), ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
+    }
+
+    /** The own rules that judge the entry at this place in the log. */
+    public OwnRules ownAt(Session session, long leafIndex) {
+        OwnRules present = of(session).own();
+        return present.leafIndex() < leafIndex
+                ? present
+                : ruleSets.inForceAt(leafIndex).map(OwnRules::of).orElse(OwnRules.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.IndustryPack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -47,6 +48,11 @@ public class InstalledPacks {
 
     public Optional<PackDescription> find(String id) {
         return Optional.ofNullable(descriptions.get(id));
+    }
+
+    /** The pack's fields, steps and simple rules for a brand to copy; empty if it has none or fails. */
+    public Optional<PackFile> template(String id) {
+        return find(id).flatMap(pack -> call(pack, "template", DESCRIBED_WITHIN, IndustryPack::template)).flatMap(template -> template);
     }
 
     /** The only way to a pack's code; empty when it fails. */

@@ -1,5 +1,13 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import com.jitrace.spi.BusinessStep;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partnerships;
@@ -34,9 +42,11 @@ public class OfferingSteps {
     private final Partnerships partnerships;
     private final EnabledPacks packs;
     private final PackLabels labels;
+    private final Organisations organisations;
 
     @Inject
-    OfferingSteps(UnitOfWork unitOfWork, Partnerships partnerships, EnabledPacks packs, PackLabels labels) {
+    OfferingSteps(UnitOfWork unitOfWork, Partnerships partnerships, EnabledPacks packs, PackLabels labels, Organisations organisations) {
+        this.organisations = organisations;
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
         this.packs = packs;
@@ -44,11 +54,48 @@ public class OfferingSteps {
     }
 
     public List<OfferedStep> all() {
-        List<PackDescription> enabled = partnerships.lasting(unitOfWork.user().organisation()).stream()
+        List<Party> parties = partnerships.lasting(unitOfWork.user().organisation());
+        List<PackDescription> enabled = parties.stream()
                 .flatMap(party -> packs.of(party.tenant()).enabled().stream())
                 .map(EnabledPack::pack)
                 .distinct()
                 .toList();
+        Map<PackDescription, String> brands = new IdentityHashMap<>();
+        List<Party> withSteps = parties.stream()
+                .filter(party -> !packs.of(party.tenant()).own().file().steps().isEmpty())
+                .toList();
+        List<PackDescription> all = new ArrayList<>(enabled);
+        for (Party party : withSteps) {
+            PackDescription own = packs.of(party.tenant()).own().inputs();
+            // two brands can use one id for different steps
+            if (withSteps.size() > 1) {
+                own = own.withId(OwnRules.taggedId(party.tenant()));
+                brands.put(own, organisations.find(party.tenant()).map(Organisation::name).orElse(""));
+            }
+            all.add(own);
+        }
+        return steps(all, brands);
+    }
+
+    /** The packs whose fields can be columns of a file of movements. */
+    public List<PackDescription> packsForFiles() {
+        OrganisationId self = unitOfWork.user().organisation();
+        return Stream.concat(
+                        packs.of(self).installed().stream(),
+                        partnerships.lasting(self).stream()
+                                .map(party -> packs.of(party.tenant()).own())
+                                .filter(own -> !own.file().steps().isEmpty())
+                                .map(OwnRules::inputs))
+                .toList();
+    }
+
+    private static Translated label(PackDescription pack, BusinessStep step, @Nullable String brand) {
+        Translated label = pack.text(step.labelKey());
+        return brand == null ? label : Translated.by(language -> label.in(language) + " · " + brand);
+    }
+
+    /** @param brands the names of those whose own steps must be told apart */
+    private static List<OfferedStep> steps(List<PackDescription> enabled, Map<PackDescription, String> brands) {
         return Stream.concat(
                         Stream.of(Act.values())
                                 .map(act -> new OfferedStep(
@@ -62,7 +109,7 @@ public class OfferingSteps {
                                 .flatMap(pack -> pack.businessSteps().stream()
                                         .map(step -> new OfferedStep(
                                                 pack.qualified(step.id()),
-                                                Optional.of(pack.text(step.labelKey())),
+                                                Optional.of(label(pack, step, brands.get(pack))),
                                                 new FieldSet(pack, step.attributes()).fields()))))
                 .toList();
     }
@@ -75,10 +122,13 @@ public class OfferingSteps {
                 : unitOfWork.readDatabaseOf(self, session -> Opening.read(session, List.of(event.doc()))).stream()
                         .findFirst()
                         .flatMap(StepDocument::of)
-                        .map(document -> new StoredStep(
-                                Optional.of(document.step())
-                                        .filter(step -> !step.equals(event.act()))
-                                        .map(labels::ofStep),
-                                labels.of(packs.of(self), document.values(), language)));
+                        .map(document -> {
+                            BrandPacks brand = packs.of(organisations.partyById(event.author()).map(Party::tenant).orElse(self));
+                            return new StoredStep(
+                                    Optional.of(document.step())
+                                            .filter(step -> !step.equals(event.act()))
+                                            .map(step -> Translated.by(reader -> labels.ofStep(brand, step, reader))),
+                                    labels.of(brand, document, language));
+                        });
     }
 }

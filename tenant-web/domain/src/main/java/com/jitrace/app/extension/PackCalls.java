@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import java.util.Comparator;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.DocumentValue;
 import com.jitrace.spi.Finding;
@@ -51,7 +52,7 @@ public class PackCalls {
     public List<Problem> checkProduct(FieldSet fields, Map<String, String> named) {
         PackDescription pack = fields.pack();
         List<Problem> single = fields.problems(named);
-        if (!single.isEmpty() || pack.id().equals(BrandField.PACK)) {
+        if (!single.isEmpty() || pack.isOwn()) {
             return single;
         }
         return packs.call(pack, "checkTogether", limit, code -> {
@@ -70,7 +71,7 @@ public class PackCalls {
     }
 
     public List<PackFinding> checkStep(PackItem item, ProcessStep step) {
-        return findings(item, "checkStep", code -> code.checkStep(step, item.context()))
+        return findings(item, "checkStep", code -> code.checkStep(step, item.context(), item.circumstances()))
                 .orElseGet(() -> List.of(PackFinding.ofFailure(
                         item.pack(),
                         item.enabled().stopOnFailure() ? Finding.Severity.STOP : Finding.Severity.WARN,
@@ -96,11 +97,7 @@ public class PackCalls {
     /** A failure is said, because the missing reason may be a warning. */
     public List<PackFinding> verdictReasons(PackItem item) {
         PackDescription pack = item.pack();
-        return packs.call(
-                        pack,
-                        "verdictReasons",
-                        limit,
-                        code -> PackRunner.atMost(FINDINGS_MAX, code.verdictReasons(item.context())).stream()
+        return call(item, "verdictReasons", code -> bounded(item, code.verdictReasons(item.context(), item.circumstances())).stream()
                                 .map(finding -> worded(pack, finding)
                                         .forConsumers(reader -> pack.texts(
                                                         reader.language().locale())
@@ -114,10 +111,8 @@ public class PackCalls {
 
     /** "" for a label without one; empty when the pack fails. */
     public Optional<String> labelVintage(PackItem item) {
-        return packs.call(
-                item.pack(),
+        return call(item,
                 "labelVintage",
-                limit,
                 code -> AnswerWording.atMost(
                         LABEL_LINE_CHARACTERS_MAX,
                         code.labelVintage(item.context()).orElse("")));
@@ -125,29 +120,23 @@ public class PackCalls {
 
     /** @param languages the reader's, best first */
     public List<ShownSection> consumerSections(PackItem item, List<Locale> languages) {
-        return packs.call(
-                        item.pack(),
+        return call(item,
                         "consumerSections",
-                        limit,
                         code -> new AnswerWording(item, languages).sections(code.consumerSections(item.context())))
                 .orElse(List.of());
     }
 
     /** Empty when the pack fails. */
     public Optional<List<ShownSection>> electronicLabel(PackItem item, List<Locale> languages) {
-        return packs.call(
-                item.pack(),
+        return call(item,
                 "electronicLabel",
-                limit,
                 code -> new AnswerWording(item, languages).sections(code.electronicLabel(item.context())));
     }
 
     /** Empty when the pack fails. */
     public Optional<List<String>> labelLines(PackItem item, Locale language) {
-        return packs.call(
-                item.pack(),
+        return call(item,
                 "labelLines",
-                limit,
                 code -> PackRunner.atMost(LABEL_LINES_MAX, code.labelLines(item.context())).stream()
                         .map(line -> AnswerWording.atMost(
                                         LABEL_LINE_CHARACTERS_MAX,
@@ -158,16 +147,14 @@ public class PackCalls {
     }
 
     public boolean requiresQrCode(PackItem item) {
-        return packs.call(item.pack(), "requiresQrCode", limit, IndustryPack::requiresQrCode)
+        return call(item, "requiresQrCode", IndustryPack::requiresQrCode)
                 .orElse(false);
     }
 
     /** The rows for the item's newest step; empty when the pack fails. */
     public Optional<List<List<String>>> reportRows(PackItem item, Report report, Report.Goods goods, Locale language) {
-        return packs.call(
-                item.pack(),
+        return call(item,
                 "reportRows",
-                limit,
                 code -> new AnswerWording(item.pack().texts(language))
                         .reportRows(
                                 code.reportRows(
@@ -186,13 +173,23 @@ public class PackCalls {
 
     private Optional<List<PackFinding>> findings(
             PackItem item, String method, Function<IndustryPack, List<Finding>> call) {
-        return packs.call(
-                item.pack(),
+        return call(item,
                 method,
-                limit,
-                code -> PackRunner.atMost(FINDINGS_MAX, call.apply(code)).stream()
+                code -> bounded(item, call.apply(code)).stream()
                         .map(finding -> worded(item.pack(), finding))
                         .toList());
+    }
+
+    /** Own rules run on the caller's thread, because all brands would otherwise share the few slots of one pack. */
+    private <T> Optional<T> call(PackItem item, String method, Function<IndustryPack, T> call) {
+        return item.enabled().own().map(own -> call.apply(own.pack())).or(() -> packs.call(item.pack(), method, limit, call));
+    }
+
+    /** Many of a brand's rules can fire at once, which is no fault. */
+    private static List<Finding> bounded(PackItem item, List<Finding> findings) {
+        return item.pack().isOwn()
+                ? findings.stream().sorted(Comparator.comparing(Finding::severity)).limit(FINDINGS_MAX).toList()
+                : PackRunner.atMost(FINDINGS_MAX, findings);
     }
 
     private static PackFinding worded(PackDescription pack, Finding finding) {
@@ -200,7 +197,12 @@ public class PackCalls {
                 pack.id(),
                 Objects.requireNonNull(finding.severity()),
                 AnswerWording.atMost(CODE_CHARACTERS_MAX, finding.text().key()),
-                Translated.by(language -> AnswerWording.atMost(
-                        FINDING_CHARACTERS_MAX, pack.texts(language.locale()).say(finding.text()))));
+                Translated.by(language -> text(pack, pack.texts(language.locale()).say(finding.text()))));
+    }
+
+    private static String text(PackDescription pack, String said) {
+        return pack.isOwn() && said.length() > FINDING_CHARACTERS_MAX
+                ? said.substring(0, FINDING_CHARACTERS_MAX)
+                : AnswerWording.atMost(FINDING_CHARACTERS_MAX, said);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -8,7 +9,7 @@ import org.hibernate.Session;
 
 /** The last of a brand's final steps that its packs have seen. */
 public record PackCursor(Session session) {
-    /** Empty while no pack is on. */
+    /** Empty while no pack is on and the brand has no rules. */
     public Optional<ItemEvent.Id> position() {
         return read("");
     }
@@ -31,8 +32,8 @@ public record PackCursor(Session session) {
     }
 
     /** The first pack begins with the next step: it has nothing to say about those from before its time. */
-    void followChoices() {
-        if (PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
+    public void follow(PackFile own) {
+        if (!own.rules().isEmpty() || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                             new EventRows(session).lastLeaf(),

@@ -1,5 +1,10 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.Values;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.spi.ItemContext;
+import java.util.HashMap;
+import com.jitrace.spi.packfile.Facts;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
@@ -40,13 +45,19 @@ public record PackDescription(
 
     /** Runs the pack's code. */
     static PackDescription read(IndustryPack pack) {
-        return new PackDescription(
-                pack.id(),
-                Objects.requireNonNull(pack.version()),
+        return of(
+                pack,
                 Stream.concat(MessageBundle.LANGUAGES.stream(), bounded(pack.languages()).stream())
                         .distinct()
                         .map(language -> PackTexts.of(pack, language))
-                        .toList(),
+                        .toList());
+    }
+
+    static PackDescription of(IndustryPack pack, List<PackTexts> texts) {
+        return new PackDescription(
+                pack.id(),
+                Objects.requireNonNull(pack.version()),
+                texts,
                 bounded(pack.attributes()),
                 bounded(pack.lotAttributes()),
                 Stream.of(Act.values()).collect(Collectors.toMap(act -> act, act -> bounded(pack.stepAttributes(act)))),
@@ -57,20 +68,9 @@ public record PackDescription(
                 bounded(pack.examples()));
     }
 
-    static PackDescription ofFields(
-            String id, List<PackTexts> texts, List<ProductAttribute> ofProducts, List<ProductAttribute> ofLots) {
+    PackDescription withId(String other) {
         return new PackDescription(
-                id,
-                "",
-                texts,
-                ofProducts,
-                ofLots,
-                Map.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                List.of());
+                other, version, texts, productAttributes, lotAttributes, stepAttributes, businessSteps, settings, reports, panel, examples);
     }
 
     private static <T> List<T> bounded(List<T> declared) {
@@ -139,6 +139,28 @@ public record PackDescription(
                                 .toList()));
     }
 
+    /** The pack's share of a stored step's values. */
+    public Values stepValues(StepDocument document) {
+        Values values = stepFields(document.step()).values(document.values());
+        String passed = document.values().get(qualified(Facts.PASSED));
+        if (!isOwn() || passed == null) {
+            return values;
+        }
+        Map<String, String> withResult = new HashMap<>(values.byId());
+        withResult.put(Facts.PASSED, passed);
+        return new Values(withResult);
+    }
+
+    /** Whether it is a brand's {@link OwnRules}. */
+    public boolean isOwn() {
+        return id.equals(OwnRules.PACK);
+    }
+
+    /** How many of an item's newest steps it sees. Own rules run no foreign code, and must find a failed test of any age. */
+    public int stepsMax() {
+        return isOwn() ? Integer.MAX_VALUE : ItemContext.STEPS_MAX;
+    }
+
     /** Of products, lots and steps. */
     FieldSet allFields() {
         return new FieldSet(
@@ -155,7 +177,7 @@ public record PackDescription(
 
     /** Whether a product with these values is of the pack's industry. */
     public boolean concerns(Map<String, String> product) {
-        return productAttributes.isEmpty() || product.keySet().stream().anyMatch(this::owns);
+        return isOwn() || productAttributes.isEmpty() || product.keySet().stream().anyMatch(this::owns);
     }
 
     /** Whether the name is of the form {@code pack.…}. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Problem;
@@ -33,6 +34,11 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
             case ValueType.YesNo truth -> FieldType.YES_NO;
             case ValueType.Choice choice -> FieldType.CHOICE;
         };
+    }
+
+    /** Whether its value is the SHA-256 of a file. */
+    public boolean isFile() {
+        return attribute.type().equals(FieldDefinition.FILE_HASH);
     }
 
     /** The ids that the value can be; empty when it is typed. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.extension;
 
+import java.util.Set;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.app.text.PhraseBook;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.ItemContext;
@@ -10,9 +12,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An item as one pack sees it. */
-public record PackItem(EnabledPack enabled, ItemContext context, PhraseBook phrases) {
+public record PackItem(EnabledPack enabled, ItemContext context, Circumstances circumstances, PhraseBook phrases) {
     public PackItem(EnabledPack enabled, ItemContext context) {
-        this(enabled, context, PhraseBook.EMPTY);
+        this(enabled, context, Circumstances.NONE, PhraseBook.EMPTY);
+    }
+
+    public PackItem withContext(ItemContext other) {
+        return new PackItem(enabled, other, circumstances, phrases);
+    }
+
+    /** For a step; the item's files stay. */
+    public PackItem askedAt(Circumstances.Checkpoint checkpoint, Set<String> markets) {
+        return new PackItem(enabled, context, new Circumstances(checkpoint, markets, circumstances.files()), phrases);
     }
 
     /** With the brand's translations of its product's and lot's values. Packs take lists apart, so their entries are looked up too. */
@@ -20,6 +31,7 @@ public record PackItem(EnabledPack enabled, ItemContext context, PhraseBook phra
         return new PackItem(
                 enabled,
                 context,
+                circumstances,
                 lookUp.apply(Stream.of(context.product().values(), context.lotValues())
                         .flatMap(values -> values.byId().values().stream())
                         .flatMap(value -> Stream.concat(

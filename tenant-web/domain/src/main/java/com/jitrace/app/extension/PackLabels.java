@@ -1,5 +1,8 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.text.Texts;
+import java.util.stream.Stream;
+import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -46,23 +49,39 @@ public class PackLabels implements BackgroundWorker {
                         .toList();
     }
 
-    /** @param step {@code pack.step} */
-    public Translated ofStep(String step) {
-        return Translated.by(language -> labels().getOrDefault(key(language, "step", step), step));
+    /** The values of a step, and whether they were within the limits of the brand's own step. */
+    public List<LabelledValue> of(BrandPacks packs, StepDocument document, Language language) {
+        Map<String, String> typed = new HashMap<>(document.values());
+        typed.keySet().removeIf(OwnRules::isResult);
+        Texts texts = Texts.in(language);
+        return Stream.concat(
+                        of(packs, typed, language).stream(),
+                        packs.own().passed(document).stream()
+                                .map(passed -> new LabelledValue(
+                                        texts.say("own-rules.result"),
+                                        texts.say(passed ? "own-rules.passed" : "own-rules.failed"))))
+                .toList();
     }
 
-    /** The same for a consumer. Only the console's languages are stored, so further ones need the pack. */
-    public String ofStep(String step, Language language) {
-        return installed.all().stream()
+    /**
+     * Only the console's languages are stored, so further ones need the pack.
+     *
+     * @param step {@code pack.step}
+     */
+    public String ofStep(BrandPacks packs, String step, Language language) {
+        return Stream.concat(installed.all().stream(), Stream.of(packs.own().description()))
                 .flatMap(pack -> pack
                         .businessStep(step)
                         .map(known -> pack.texts(language.locale()).say(Phrase.key(known.labelKey())))
                         .stream())
                 .findFirst()
-                .orElseGet(() -> ofStep(step).in(language));
+                .orElseGet(() -> labels().getOrDefault(key(language, "step", step), step));
     }
 
     public Translated ofPack(String id) {
+        if (id.equals(OwnRules.PACK)) {
+            return Translated.of("nav.rules");
+        }
         return Translated.by(language -> labels().getOrDefault(key(language, "pack", id), id));
     }
 

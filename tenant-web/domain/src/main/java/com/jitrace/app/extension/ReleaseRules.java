@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * Items that a supplier registers or the bench builds are commissioned, and never released. A pack's rules for a release are asked about them when
- * the brand takes them in or builds them in, and when they first go to market.
+ * the brand takes them in or builds them in, and when they first go to market. A brand's own rules name each step themselves.
  */
 public final class ReleaseRules {
 
@@ -28,7 +28,7 @@ public final class ReleaseRules {
         List<ProcessStep> past = item.context().steps();
         boolean takenIn =
                 step.by().isBrand() && (step.is(Act.RECEIVE) || step.name().equals("build-in"));
-        boolean implied = item.context().last("commission").isPresent()
+        boolean implied = !item.pack().isOwn() && item.context().last("commission").isPresent()
                 && (takenIn || goesToMarket(step, past))
                 && IntStream.range(0, past.size()).noneMatch(at -> goesToMarket(past.get(at), past.subList(0, at)))
                 && !needValues(item.pack());

@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -59,6 +60,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     static final List<String> NAMES = Stream.of(
                     LISTED,
                     Campaign.EXPORTED_TABLES,
+                    RuleSetRepository.EXPORTED_TABLES,
                     UnsealingRepository.EXPORTED_TABLES,
                     UnsealingCheckRepository.EXPORTED_TABLES,
                     FirstLabel.EXPORTED_TABLES,

@@ -41,6 +41,7 @@ public final class Texts {
             "materials",
             "owner",
             "ownercare",
+            "ownrules",
             "packs",
             "paper",
             "parts",

@@ -221,7 +221,7 @@ class FaultyPacksTest {
 
         PackLabels without = new PackLabels(new InstalledPacks(List.of(), runner, LONG), databases);
         assertThat(without.of(
-                        new BrandPacks(List.of(), List.of(), List.of()),
+                        new BrandPacks(List.of(), List.of(), OwnRules.NONE),
                         Map.of("tea.height", "800", "tea.shaded", "yes"),
                         Language.CHINESE))
                 .containsExactly(new LabelledValue("Height", "800\u00a0m"), new LabelledValue("Shaded", "是"));

@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.extension.BrandField;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.RuleDefinition;
+import com.jitrace.spi.packfile.Fact;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCalls;
@@ -74,8 +76,7 @@ public class AskingPacks {
         List<PackItem> items = databases
                 .read(
                         item.brand(),
-                        session -> contexts.of(
-                                session, query, item.ref(), List.of(new Run.Span(item.index(), item.index()))))
+                        session -> contexts.of(session, query.withOwn(contexts.packs(session).own(), RuleDefinition.VERDICT), item.ref(), List.of(new Run.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
                 .map(one -> one.translatedBy(values -> phrases.of(item.brand(), values)))
@@ -124,7 +125,7 @@ public class AskingPacks {
         return new PackContent(
                 packs.notSwitchedOff(),
                 sections,
-                stepLabels(brand, verdict, language),
+                stepLabels(brand, packs, verdict, language),
                 Optional.empty(),
                 electronicLabel(items));
     }
@@ -152,13 +153,15 @@ public class AskingPacks {
 
     /** The own fields that the brand shows, and the product's values of packs that are gone, unless it had switched them off. */
     private Map<String, String> furtherValues(Verdict verdict, BrandPacks packs) {
-        List<BrandField> shown =
-                packs.ownFields().stream().filter(BrandField::shown).toList();
-        Predicate<String> isShown =
-                name -> shown.stream().anyMatch(field -> field.name().equals(name));
+        List<FieldDefinition> shown = packs.own().file().page().stream()
+                .flatMap(name -> packs.own().pack().facts().find(name).flatMap(Fact::field).stream())
+                .filter(field -> field.target() != FieldDefinition.Target.STEP)
+                .toList();
+        Predicate<String> isShown = name -> shown.stream()
+                .anyMatch(field -> packs.own().description().qualified(field.id()).equals(name));
         Map<String, String> values = new HashMap<>();
         if (!verdict.standing().lot().isEmpty()
-                && shown.stream().anyMatch(field -> field.target() == BrandField.FieldTarget.LOT)) {
+                && shown.stream().anyMatch(field -> field.target() == FieldDefinition.Target.LOT)) {
             verdict.item()
                     .ifPresent(item -> values.putAll(databases.read(
                             item.brand(),
@@ -179,7 +182,7 @@ public class AskingPacks {
         return values;
     }
 
-    private Map<String, String> stepLabels(OrganisationId brand, Verdict verdict, Language language) {
+    private Map<String, String> stepLabels(OrganisationId brand, BrandPacks packs, Verdict verdict, Language language) {
         List<String> documents = verdict.events().stream()
                 .filter(event -> event.act().equals("observe") && !event.doc().isEmpty())
                 .map(ItemEvent::doc)
@@ -190,7 +193,7 @@ public class AskingPacks {
                     .read(brand, session -> Opening.read(session, documents))
                     .forEach(opening -> StepDocument.of(opening)
                             .ifPresent(document ->
-                                    all.put(opening.commitment(), labels.ofStep(document.step(), language))));
+                                    all.put(opening.commitment(), labels.ofStep(packs, document.step(), language))));
         }
         return all;
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.extension.BrandField;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPacks;
 import com.jitrace.app.extension.FieldSet;
@@ -49,7 +48,7 @@ public class ProductFields {
     public List<FieldSet> offered() {
         BrandPacks own = own();
         return own.productFields().stream()
-                .filter(set -> set.pack().id().equals(BrandField.PACK)
+                .filter(set -> set.pack().isOwn()
                         || own.choice(set.pack().id()).isPresent()
                         || isUsed(set.pack()))
                 .toList();

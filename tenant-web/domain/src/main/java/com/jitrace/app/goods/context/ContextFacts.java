@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.context;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -68,6 +70,15 @@ class ContextFacts {
 
     Optional<ProductionLot> lot(Session session, String productId, String label) {
         return cache.get(session, LOT, List.of(productId, label), () -> lots.find(session, productId, label));
+    }
+
+    Set<String> markets(Session session, String party, long at) {
+        return model.authorisationsOf(session, party).stream()
+                .filter(authorisation -> authorisation.lasts(at))
+                .flatMap(authorisation -> authorisation.regions().stream())
+                .filter(region -> !region.equals("*"))
+                .map(region -> region.substring(0, 2))
+                .collect(Collectors.toSet());
     }
 
     List<RecallFlag> recalls(Session session) {

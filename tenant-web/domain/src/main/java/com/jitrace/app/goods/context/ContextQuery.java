@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.extension.OwnRules;
+import java.util.Optional;
 import java.time.Instant;
 
 /**
@@ -7,9 +9,10 @@ import java.time.Instant;
  *
  * @param region where "today" is, or "" for the item's last place
  * @param releaseLot the label of the lot that a planned release names, or ""
+ * @param own the version of the brand's own rules that is asked beside its packs
  */
 public record ContextQuery(
-        Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot) {
+        Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot, Optional<OwnRules> own) {
     public enum Purpose {
         /** With the product's present data, so that the brand can mend what stops a step. */
         RULES,
@@ -19,7 +22,20 @@ public record ContextQuery(
         REPORT
     }
 
+    public ContextQuery(Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot) {
+        this(purpose, brandParty, brandName, now, region, releaseLot, Optional.empty());
+    }
+
     public static ContextQuery of(Purpose purpose, String brandParty, Instant now) {
         return new ContextQuery(purpose, brandParty, "", now, "", "");
+    }
+
+    public ContextQuery withOwn(Optional<OwnRules> rules) {
+        return new ContextQuery(purpose, brandParty, brandName, now, region, releaseLot, rules);
+    }
+
+    /** With these rules only if they concern the step or the verdict, because contexts cost queries. */
+    public ContextQuery withOwn(OwnRules rules, String point) {
+        return withOwn(Optional.of(rules).filter(one -> one.concerns(point)));
     }
 }

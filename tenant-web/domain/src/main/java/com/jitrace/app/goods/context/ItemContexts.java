@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.extension.EnabledPacks;
@@ -55,6 +56,16 @@ public class ItemContexts {
 
     public BrandPacks packs(Session session) {
         return packs.of(session);
+    }
+
+    /** The own rules that judge this step. */
+    public OwnRules ownRules(Session session, ItemEvent step) {
+        return packs.ownAt(session, step.leafIndex());
+    }
+
+    /** The countries in a party's authorisations. */
+    public Set<String> markets(Session session, String party, Instant at) {
+        return party.isEmpty() ? Set.of() : facts.markets(session, party, at.toEpochMilli());
     }
 
     /** @param spans ascending and disjoint */
@@ -144,7 +155,7 @@ public class ItemContexts {
 
     private Optional<OfBatch> batch(Session session, ContextQuery query, String ref, Run.Span all) {
         BrandPacks brand = packs.of(session);
-        return brand.enabled().isEmpty()
+        return brand.enabled().isEmpty() && query.own().isEmpty()
                 ? Optional.empty()
                 : facts.product(session, ref)
                         .map(product -> new OfBatch(
@@ -155,7 +166,7 @@ public class ItemContexts {
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
     private List<EnabledPack> concerned(
             Session session, ContextQuery query, BrandPacks brand, ContextFacts.Described product) {
-        return brand.enabled().stream()
+        return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
                         || (query.purpose() == ContextQuery.Purpose.RULES
                                 && !passport(session, one, product.product().id(), Optional.empty())

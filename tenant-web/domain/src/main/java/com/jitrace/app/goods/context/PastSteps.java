@@ -50,7 +50,7 @@ final class PastSteps {
 
     List<ProcessStep> of(PackDescription pack, List<ItemEvent> journey) {
         return journey.stream()
-                .skip(Math.max(0, journey.size() - ItemContext.STEPS_MAX))
+                .skip(Math.max(0, journey.size() - pack.stepsMax()))
                 .map(event -> made.computeIfAbsent(List.of(pack.id(), event.id()), key -> step(pack, event)))
                 .toList();
     }
@@ -68,7 +68,7 @@ final class PastSteps {
                         .orElse(""),
                 party(event.author()),
                 Optional.of(event.toParty()).filter(to -> !to.isEmpty()).map(this::party),
-                pack.stepFields(document.step()).values(document.values()));
+                pack.stepValues(document));
     }
 
     /** The first run of an entry about building is the item, and the others are its parts. The brand sees both: an assembly holds one brand's parts. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
@@ -49,7 +49,7 @@ public class MovementImporter implements Importer {
     private final AddresseeNames partners;
     private final RecordingMovements movements;
     private final Lots lots;
-    private final InstalledPacks packs;
+    private final OfferingSteps packs;
 
     @Inject
     MovementImporter(
@@ -58,7 +58,7 @@ public class MovementImporter implements Importer {
             AddresseeNames partners,
             RecordingMovements movements,
             Lots lots,
-            InstalledPacks packs) {
+            OfferingSteps packs) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
@@ -137,7 +137,7 @@ public class MovementImporter implements Importer {
     public List<FileField> fields(Table table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
-                        ValueColumns.of(table.header(), packs.all(), act(options)).stream())
+                        ValueColumns.of(table.header(), packs.packsForFiles(), act(options)).stream())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.industry;
 
+import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackCursor;
 import com.jitrace.app.extension.PackFinding;
@@ -38,16 +39,18 @@ public class ReviewingSteps implements Chore {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final ItemContexts contexts;
+    private final StepReplay replay;
     private final PackCalls calls;
     private final Events events;
+    private final RuleSetNoteTask ruleSetNotes;
 
     @Inject
     ReviewingSteps(
-            Databases databases, Organisations organisations, ItemContexts contexts, PackCalls calls, Events events) {
+            Databases databases, Organisations organisations, StepReplay replay, PackCalls calls, Events events, RuleSetNoteTask ruleSetNotes) {
+        this.ruleSetNotes = ruleSetNotes;
         this.databases = databases;
         this.organisations = organisations;
-        this.contexts = contexts;
+        this.replay = replay;
         this.calls = calls;
         this.events = events;
     }
@@ -81,20 +84,13 @@ public class ReviewingSteps implements Chore {
         if (steps.isEmpty()) {
             return false;
         }
+        // these steps may follow a note that has not put its version in force yet
+        ruleSetNotes.run(brand);
         String brandParty = organisations.brandParty(brand);
         List<Found> found = new ArrayList<>();
         for (ItemEvent step : steps) {
-            ContextQuery query = new ContextQuery(
-                    ContextQuery.Purpose.RULES,
-                    brandParty,
-                    "",
-                    Instant.ofEpochMilli(step.happenedAt()),
-                    step.region(),
-                    "");
-            for (ItemGroup group : databases.read(brand, session -> contexts.after(session, query, step))) {
-                group.packs()
-                        .forEach(item ->
-                                review(step, item).forEach(finding -> found.add(new Found(step, group, finding))));
+            for (StepReplay.Replayed one : replay.of(brand, brandParty, step)) {
+                review(one).forEach(finding -> found.add(new Found(step, one.goods(), finding)));
             }
         }
         return databases.of(brand, session -> {
@@ -106,26 +102,12 @@ public class ReviewingSteps implements Chore {
     }
 
     /** A pack that reacts has said what the brand should hear. */
-    private List<PackFinding> review(ItemEvent event, PackItem item) {
-        List<PackFinding> reactions = calls.reactTo(item);
+    private List<PackFinding> review(StepReplay.Replayed one) {
+        List<PackFinding> reactions = calls.reactTo(one.after());
         if (!reactions.isEmpty()) {
             return reactions;
         }
-        ItemContext after = item.context();
-        ItemContext before = new ItemContext(
-                after.product(),
-                after.lot(),
-                ItemContexts.status(event.prior().status()),
-                after.flags(),
-                after.steps().subList(0, after.steps().size() - 1),
-                after.passport(),
-                after.settings(),
-                after.now(),
-                after.today());
-        return calls
-                .checkStepAndRelease(
-                        new PackItem(item.enabled(), before), after.steps().getLast())
-                .stream()
+        return calls.checkStepAndRelease(one.before(), one.step()).stream()
                 .filter(finding -> !finding.isNote())
                 .toList();
     }

@@ -112,6 +112,16 @@ record OpenRows(Session session) {
                 .list(session, row -> new Unparsed(row.getString(1), row.getString(2)));
     }
 
+    List<Unparsed> withSubjects(String partyId, List<String> subjects) {
+        return Sql.of(
+                        "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE open_item = ? AND " + IS_OPEN
+                                + " AND party_id = ? AND subject IN (?) ORDER BY id",
+                        NO_SINGLE_ITEM,
+                        partyId,
+                        subjects)
+                .list(session, Unparsed.class);
+    }
+
     /** Oldest first. */
     List<Head> heads(Set<Long> except, int rowsMax) {
         return Sql.of(

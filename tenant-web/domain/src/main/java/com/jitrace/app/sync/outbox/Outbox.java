@@ -194,6 +194,13 @@ public class Outbox {
                 .map(rows -> rows.stream().map(parsed::get).toList());
     }
 
+    /** The statements of all of a party's decisions with these subjects that are not certified yet, oldest first. */
+    public List<Statement> openWith(Session session, String partyId, List<String> subjects) {
+        return new OpenRows(session).withSubjects(partyId, subjects).stream()
+                .flatMap(row -> parsed.get(row).statements().stream())
+                .toList();
+    }
+
     /** The packings that are not certified yet. */
     public static List<Pack> openPackings(Session session) {
         return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")

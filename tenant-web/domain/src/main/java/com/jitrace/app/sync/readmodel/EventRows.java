@@ -128,6 +128,12 @@ public record EventRows(Session session) {
                 .list(session, EventRows::read);
     }
 
+    /** The newest steps of all items, newest first. */
+    public List<ItemEvent> newest(int rowsMax) {
+        return Sql.of("SELECT " + COLUMNS + " FROM rm_event ORDER BY leaf_index DESC, part DESC LIMIT ?", rowsMax)
+                .list(session, EventRows::read);
+    }
+
     /** The log index of the newest step; 0 without any. */
     public long lastLeaf() {
         return Sql.of("SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event").number(session);

@@ -162,6 +162,11 @@ public class ReadModel {
         return new RunRows(session).unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
     }
 
+    /** The first runs of released items that are not sold, built in or destroyed, wherever they are. */
+    public List<ItemRun> unsold(Session session, int runsMax) {
+        return new RunRows(session).unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
+    }
+
     /** The runs of items of a production lot. */
     public List<ItemRun> madeIn(Session session, String lot) {
         return new RunRows(session).where(Sql.of("r.lot = ?", lot));

@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
+import java.util.stream.Stream;
+import com.jitrace.app.extension.OwnRules;
+import java.util.HashSet;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackChoice;
@@ -48,6 +51,7 @@ final class PackJudgement {
     private final Set<Refusal> refusals = new LinkedHashSet<>();
     private final List<Ruling.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
+    private final Set<String> takenNames = new HashSet<>();
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
 
     /** @param isGuessable of a batch */
@@ -69,7 +73,7 @@ final class PackJudgement {
         for (ItemGroup group : goods.groups()) {
             for (PackItem item : group.packs()) {
                 List<PackFinding> answer = answers.computeIfAbsent(
-                        List.of(item.pack().id(), name(item.pack(), share), item.context()),
+                        List.of(item.pack().id(), share.party().id(), name(item.pack(), share), item.context(), item.circumstances()),
                         first -> ask(item, share, goods.brandParty()));
                 answer.stream()
                         .filter(PackFinding::stops)
@@ -85,7 +89,7 @@ final class PackJudgement {
     Ruling ruling() {
         if (refusals.isEmpty()) {
             new TreeMap<>(input.values()).forEach((name, value) -> {
-                if (!value.isBlank() && values.values().stream().noneMatch(taken -> taken.containsKey(name))) {
+                if (!value.isBlank() && !takenNames.contains(name)) {
                     refuse(Translated.of("packs.unknown-field", name));
                 }
             });
@@ -99,21 +103,21 @@ final class PackJudgement {
                 values.entrySet().stream()
                         .filter(brand -> isBusinessStep() || !brand.getValue().isEmpty())
                         .collect(Collectors.toMap(
-                                Map.Entry::getKey, brand -> new StepDocument(step(), brand.getValue()))));
+                                Map.Entry::getKey, brand -> new StepDocument(step(brand.getKey()), brand.getValue()))));
     }
 
     private boolean isBusinessStep() {
         return !input.businessStep().isEmpty();
     }
 
-    private String step() {
-        return isBusinessStep() ? input.businessStep() : movement.act().written();
+    private String step(OrganisationId brand) {
+        return isBusinessStep() ? OwnRules.untagged(input.businessStep(), brand) : movement.act().written();
     }
 
     /** The chain takes an observation from any authorised partner, so custody is checked here. */
     private boolean mayRecord(BrandShare share, List<ItemGroup> groups) {
         if (groups.stream()
-                        .filter(group -> businessStep(group).isPresent())
+                        .filter(group -> businessStep(share, group).isPresent())
                         .mapToInt(group -> group.run().count())
                         .sum()
                 < share.count()) {
@@ -123,7 +127,7 @@ final class PackJudgement {
         for (ItemGroup group : groups) {
             ItemState state = group.run().state();
             if (state.status().equals(ItemState.SOLD)
-                    && businessStep(group).orElseThrow().afterSale()) {
+                    && businessStep(share, group).orElseThrow().afterSale()) {
                 withoutPossession(share, group).ifPresent(refusals::add);
             } else if (!isHeld(share, state)) {
                 refusals.add(blocked(
@@ -158,26 +162,27 @@ final class PackJudgement {
         };
     }
 
-    private Optional<BusinessStep> businessStep(ItemGroup group) {
+    private Optional<BusinessStep> businessStep(BrandShare share, ItemGroup group) {
         return group.packs().stream()
-                .flatMap(item -> item.pack().businessStep(step()).stream())
+                .flatMap(item -> item.enabled().inputs().businessStep(step(share.party().tenant())).stream())
                 .findFirst();
     }
 
     private List<PackFinding> ask(PackItem item, BrandShare share, String brandParty) {
-        if (movement.act() == Act.RELEASE
-                && movement.procedure() == Movement.Procedure.ASSEMBLY
-                && ReleaseRules.needValues(item.pack())) {
+        if (!item.pack().isOwn() && movement.act() == Act.RELEASE && movement.procedure() == Movement.Procedure.ASSEMBLY && ReleaseRules.needValues(item.pack())) {
             return List.of();
         }
-        FieldSet fields = item.pack().stepFields(step());
-        Map<String, String> typed = fields.canonical(input.values());
+        OrganisationId brand = share.party().tenant();
+        // only plain steps have a form for the brand's own fields
+        boolean hasForm = !item.pack().isOwn() || movement.procedure() == Movement.Procedure.PLAIN;
+        FieldSet fields = item.enabled().inputs().stepFields(hasForm ? step(brand) : "");
+        Map<String, String> typed = typed(fields, brand);
         Map<String, Translated> faults = fields.faults(typed);
         if (!faults.isEmpty()) {
             faults.values().forEach(this::refuse);
             return List.of();
         }
-        values.computeIfAbsent(share.party().tenant(), brand -> new HashMap<>()).putAll(typed);
+        values.computeIfAbsent(brand, first -> new HashMap<>()).putAll(typed);
         ProcessStep step = new ProcessStep(
                 name(item.pack(), share),
                 item.context().now(),
@@ -188,10 +193,37 @@ final class PackJudgement {
                         .filter(to -> !to.isEmpty())
                         .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
                 fields.values(typed));
+        item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
         // only a gate can send back what it has not let in
-        return movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
+        List<PackFinding> findings = movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
                 ? calls.checkStep(item, step)
                 : calls.checkStepAndRelease(item, step);
+        return hasForm && item.enabled().own().filter(own -> !own.pack().passes(step, item.context())).isPresent()
+                ? Stream.concat(Stream.of(OwnRules.NOT_PASSED), findings.stream()).toList()
+                : findings;
+    }
+
+    /** The pack's share of the typed values. */
+    private Map<String, String> typed(FieldSet fields, OrganisationId brand) {
+        Map<String, String> named = new HashMap<>();
+        input.values().forEach((name, value) -> {
+            String local = OwnRules.untagged(name, brand);
+            if (fields.pack().owns(local) && !value.isBlank()) {
+                named.put(local, value);
+                takenNames.add(name);
+            }
+        });
+        return fields.canonical(named);
+    }
+
+    /** One document serves all goods of a step, so they must have one result. */
+    private void keep(OrganisationId brand, Map<String, String> result) {
+        Map<String, String> kept = values.computeIfAbsent(brand, first -> new HashMap<>());
+        result.forEach((name, value) -> {
+            if (!kept.computeIfAbsent(name, first -> value).equals(value)) {
+                refusals.add(new Refusal("", "own-rules.mixed-results"));
+            }
+        });
     }
 
     private String name(PackDescription pack, BrandShare share) {
@@ -199,7 +231,7 @@ final class PackJudgement {
                 && !share.equals(movement.shares().getFirst())) {
             return movement.act() == Act.ASSEMBLE ? "build-in" : "take-out";
         }
-        return pack.businessStep(step())
+        return pack.businessStep(step(share.party().tenant()))
                 .map(BusinessStep::id)
                 .orElse(movement.act().written());
     }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.OwnRules;
+import java.util.Optional;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPacks;
 import com.jitrace.app.extension.InstalledPacks;
@@ -19,23 +21,21 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Asks the packs that the goods' brands have switched on. They cannot stop what mends a record or brings goods back to their brand by its order. */
+/** Asks the packs that the goods' brands have switched on, and their own rules. They cannot stop what mends a record or brings goods back to their brand by its order. */
 @ApplicationScoped
 class PackRule implements MovementRule {
     private static final Set<Movement.Procedure> NOT_ASKED =
             EnumSet.of(Movement.Procedure.CORRECTION, Movement.Procedure.SETTLEMENT, Movement.Procedure.BRAND_ORDER);
 
     private final PlannedGoods goods;
-    private final InstalledPacks installed;
     private final EnabledPacks packs;
     private final PackCalls calls;
     private final CodeLookup codeLookup;
 
     @Inject
-    PackRule(PlannedGoods goods, InstalledPacks installed, EnabledPacks packs, PackCalls calls, CodeLookup codeLookup) {
+    PackRule(PlannedGoods goods, EnabledPacks packs, PackCalls calls, CodeLookup codeLookup) {
         this.codeLookup = codeLookup;
         this.goods = goods;
-        this.installed = installed;
         this.packs = packs;
         this.calls = calls;
     }
@@ -45,13 +45,9 @@ class PackRule implements MovementRule {
         return Stage.PACKS;
     }
 
-    /** Plain movements can come with values or a business step, which must be refused also when no pack is installed. */
     @Override
     public boolean appliesTo(Movement.Procedure procedure, Act act) {
-        return procedure == Movement.Procedure.PLAIN
-                || (!NOT_ASKED.contains(procedure)
-                        && act != Act.STOCK
-                        && !installed.all().isEmpty());
+        return !NOT_ASKED.contains(procedure) && act != Act.STOCK;
     }
 
     @Override
@@ -65,8 +61,20 @@ class PackRule implements MovementRule {
         for (BrandShare share : movement.shares()) {
             BrandPacks brand = packs.of(share.party().tenant());
             brand.missing().stream().filter(PackChoice::stopOnFailure).forEach(judgement::refuseFor);
-            judgement.add(share, brand.enabled().isEmpty() ? PlannedGoods.Found.NONE : goods.of(self, movement, share));
+            Optional<OwnRules> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
+            judgement.add(share, brand.enabled().isEmpty() && own.isEmpty() ? PlannedGoods.Found.NONE : goods.of(self, movement, share, own));
         }
         return judgement.ruling();
+    }
+
+    /** What a gate sends back has never come in, so no rule for shipments may keep it there. */
+    private static boolean areAsked(OwnRules rules, Movement movement) {
+        return switch (movement.act()) {
+            case OBSERVE -> !rules.file().steps().isEmpty();
+            case ASSEMBLE -> rules.concerns("assemble") || rules.concerns("build-in");
+            case DISASSEMBLE -> rules.concerns("disassemble") || rules.concerns("take-out");
+            case SHIP -> movement.procedure() != Movement.Procedure.GATE && rules.concerns("ship");
+            default -> rules.concerns(movement.act().written());
+        };
     }
 }

@@ -38,7 +38,7 @@ record PlannedContexts(StepInput input, String author, String brandParty) {
                             group.ref(),
                             new Run(part.first(), part.last(), state),
                             group.packs().stream()
-                                    .map(item -> new PackItem(item.enabled(), context(item, state, part.value())))
+                                    .map(item -> item.withContext(context(item, state, part.value())))
                                     .toList());
                 })
                 .toList();
@@ -73,7 +73,7 @@ record PlannedContexts(StepInput input, String author, String brandParty) {
                                 lot.values())),
                 ItemContexts.status(state.status()),
                 known.flags(),
-                steps.subList(Math.max(0, steps.size() - ItemContext.STEPS_MAX), steps.size()),
+                steps.subList(Math.max(0, steps.size() - item.pack().stepsMax()), steps.size()),
                 known.passport(),
                 known.settings(),
                 known.now(),
@@ -95,7 +95,7 @@ record PlannedContexts(StepInput input, String author, String brandParty) {
                     case Action.Transfer transfer -> Optional.of(party(author));
                     default -> Optional.empty();
                 },
-                pack.stepFields(document.step()).values(document.values()));
+                pack.stepValues(document));
     }
 
     private ProcessStep.Party party(String id) {

@@ -1,5 +1,15 @@
 package com.jitrace.app.goods.movement.rule;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.app.extension.OwnRules;
+import java.util.Optional;
+import com.jitrace.app.goods.context.ItemSteps;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContexts;
 import com.jitrace.app.goods.context.ItemGroup;
@@ -36,6 +46,7 @@ class PlannedGoods {
     private final Organisations organisations;
     private final SelectionResolver resolver;
     private final ItemContexts contexts;
+    private final PendingSteps pending;
     private final Clock clock;
 
     @Inject
@@ -44,7 +55,9 @@ class PlannedGoods {
             Organisations organisations,
             SelectionResolver resolver,
             ItemContexts contexts,
+            PendingSteps pending,
             Clock clock) {
+        this.pending = pending;
         this.databases = databases;
         this.organisations = organisations;
         this.resolver = resolver;
@@ -55,7 +68,8 @@ class PlannedGoods {
     /** Items of one batch, and the lot that this step or an earlier one of its list gives them, or "". */
     private record BatchAndLot(String ref, String lot) {}
 
-    Found of(OrganisationId self, Movement movement, BrandShare share) {
+    /** @param own the brand's own rules, if they are asked too */
+    Found of(OrganisationId self, Movement movement, BrandShare share, Optional<OwnRules> own) {
         OrganisationId brand = share.party().tenant();
         String brandParty = organisations.brandParty(brand);
         StepInput input = movement.input();
@@ -71,6 +85,12 @@ class PlannedGoods {
                                 LinkedHashMap::new,
                                 Collectors.mapping(ItemMap.Part::items, Collectors.toList())));
         PlannedContexts planned = new PlannedContexts(input, share.party().id(), brandParty);
+        ItemMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
+                .map(rules -> pending.of(self, share, rules, clock.instant()))
+                .orElseGet(() -> new ItemMap<>(List.of()));
+        Set<String> markets = movement.addressee().isEmpty()
+                ? Set.of()
+                : databases.read(brand, session -> contexts.markets(session, movement.addressee(), clock.instant()));
         List<ItemGroup> groups = new ArrayList<>();
         items.forEach((key, some) -> {
             ContextQuery query = new ContextQuery(
@@ -82,9 +102,36 @@ class PlannedGoods {
                     key.lot());
             List<Run.Span> spans = Run.Span.of(ItemLists.joined(some.stream()).getFirst());
             databases
-                    .read(brand, session -> contexts.of(session, query, key.ref(), spans))
+                    .read(brand, session -> contexts.of(session, query.withOwn(own), key.ref(), spans))
+                    .stream()
+                    .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
         });
         return new Found(brandParty, groups);
+    }
+
+    private static Circumstances.Checkpoint checkpoint(Movement movement) {
+        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == Act.RECEIVE) {
+            return Circumstances.Checkpoint.GATE;
+        }
+        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == Act.RELEASE
+                ? Circumstances.Checkpoint.FINAL_CHECK
+                : Circumstances.Checkpoint.NONE;
+    }
+
+    /** Divides a group where its pending steps differ. Installed packs are promised final steps only. */
+    private static Stream<ItemGroup> asked(
+            ItemGroup group, ItemMap<List<ProcessStep>> notFinal, Circumstances.Checkpoint checkpoint, Set<String> markets) {
+        Run run = group.run();
+        return notFinal.of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
+                .map(part -> new ItemGroup(
+                        group.ref(),
+                        new Run(part.first(), part.last(), run.state()),
+                        group.packs().stream()
+                                .map(item -> item.askedAt(checkpoint, markets))
+                                .map(item -> item.pack().isOwn()
+                                        ? item.withContext(ItemSteps.followedBy(item.context(), part.value()))
+                                        : item)
+                                .toList()));
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.extension.BrandField;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.web.console.form.AttributeForm;
 import java.util.List;
@@ -16,7 +15,7 @@ public record PackForm(String name, boolean own, List<AttributeForm> attributes)
         return sets.stream()
                 .map(set -> new PackForm(
                         set.pack().texts(language).name(),
-                        set.pack().id().equals(BrandField.PACK),
+                        set.pack().isOwn(),
                         AttributeForm.of(set.fields(), language)))
                 .toList();
     }

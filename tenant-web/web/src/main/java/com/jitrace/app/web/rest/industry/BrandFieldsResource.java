@@ -1,8 +1,15 @@
 package com.jitrace.app.web.rest.industry;
 
-import com.jitrace.app.extension.BrandField;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.Operand;
+import java.util.Locale;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.extension.editing.FieldInput;
+import com.jitrace.spi.packfile.FactType;
+import com.jitrace.spi.Unit;
 import com.jitrace.app.extension.ChoosingPacks;
-import com.jitrace.app.extension.DefiningFields;
 import com.jitrace.app.extension.FieldType;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -28,11 +35,16 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class BrandFieldsResource {
+    public enum FieldTarget {
+        PRODUCT,
+        LOT
+    }
+
     public record OwnField(
             @Schema(description = "Its values are named x.id")
             String id,
 
-            BrandField.FieldTarget target,
+            FieldTarget target,
             FieldType type,
             String label,
             Optional<String> chineseLabel,
@@ -48,22 +60,23 @@ public class BrandFieldsResource {
     private ChoosingPacks choosing;
 
     @Inject
-    private DefiningFields defining;
+    private RuleSetDraftService drafts;
 
     @GET
     @Operation(operationId = "listOwnFields", summary = "List the brand's own fields")
     public List<OwnField> all() {
-        return choosing.own().ownFields().stream()
+        PackFile file = choosing.own().own().file();
+        return file.fields().stream()
                 .map(field -> new OwnField(
                         field.id(),
-                        field.target(),
-                        field.type(),
-                        field.label().english(),
-                        Optional.of(field.label().chinese()),
-                        Optional.of(field.unit()),
+                        FieldTarget.valueOf(field.target().name()),
+                        FieldType.valueOf(field.factType().name()),
+                        field.label().in(Language.ENGLISH.locale()),
+                        Optional.of(field.label().in(Language.CHINESE.locale())),
+                        Optional.of(field.unit().map(Unit::symbol).orElse("")),
                         Optional.of(field.choices()),
-                        field.shown(),
-                        Optional.of(field.retired())))
+                        file.page().contains(FieldInput.fact(field.target(), "", field.id())),
+                        Optional.of(field.closed())))
                 .toList();
     }
 
@@ -73,14 +86,18 @@ public class BrandFieldsResource {
     @Operation(operationId = "writeOwnField", summary = "Add or replace an own field")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response write(OwnField field) {
-        return ListAnswer.of(defining.save(new BrandField(
+        return ListAnswer.of(drafts.saveField(new FieldInput(
                 field.id(),
-                field.target(),
-                field.type(),
+                FieldDefinition.Target.valueOf(field.target().name()),
+                "",
+                FactType.valueOf(field.type().name()),
                 new Translated(field.label(), field.chineseLabel().orElse("")),
                 field.unit().orElse(""),
                 field.choices().orElse(List.of()),
+                false,
                 field.shown(),
-                field.retired().orElse(false))));
+                field.retired().orElse(false),
+                Operand.NONE,
+                Operand.NONE)));
     }
 }

@@ -1,0 +1,151 @@
+package com.jitrace.app.extension.editing;
+
+import com.jitrace.app.table.TextEncoding;
+import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.spi.packfile.PackFileWriter;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.app.extension.OwnRules;
+import java.util.Optional;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import com.jitrace.app.extension.InstalledPacks;
+import jakarta.inject.Inject;
+import java.util.function.Function;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+
+/** Changes the signed-in brand's draft. Fields of products and lots need no draft, because they judge nothing. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class RuleSetDraftService {
+    public static final int FILE_BYTES_MAX = 256 << 10;
+
+    private final UnitOfWork unitOfWork;
+    private final RuleSetRepository ruleSets;
+    private final InstalledPacks installed;
+
+    @Inject
+    RuleSetDraftService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, InstalledPacks installed) {
+        this.unitOfWork = unitOfWork;
+        this.ruleSets = ruleSets;
+        this.installed = installed;
+    }
+
+    /** A field of products or lots applies at once, unless only the draft has it. */
+    public ListOutcome saveField(FieldInput input) {
+        if (!input.faults().isEmpty()) {
+            return new ListOutcome.NotStored(input.faults());
+        }
+        return unitOfWork.inTransaction(() -> {
+            Optional<PackFile> draft = ruleSets.lockDraft().file();
+            PackFile published = published();
+            PackFile edited = draft.orElse(published);
+            boolean known = edited.allFields().stream().anyMatch(field -> field.id().equals(input.id()));
+            PackFileEdits.Edited changed = PackFileEdits.field(edited, input);
+            if (!input.step().isEmpty() || (known && published.field(input.id()).isEmpty())) {
+                return storeDraft(changed, published, false);
+            }
+            PackFile applied = PackFileEdits.field(published, input.withId(changed.id())).file();
+            List<FieldFault> faults = Stream.of(changed.file(), applied)
+                    .flatMap(file -> PackFileFaults.of(file, published, false).stream())
+                    .distinct()
+                    .toList();
+            if (!faults.isEmpty()) {
+                return new ListOutcome.NotStored(faults);
+            } else if (ruleSets.pending().isPresent()) {
+                return ListOutcome.NotStored.of("", "own-rules.pending");
+            }
+            if (!applied.equals(published)) {
+                ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), unitOfWork.now());
+            }
+            ruleSets.storeDraft(Optional.of(changed.file()).filter(file -> draft.isPresent() && !file.equals(applied)));
+            return new ListOutcome.Stored(List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
+        });
+    }
+
+    public ListOutcome saveStep(PackFileEdits.OwnStepInput input) {
+        return change(file -> PackFileEdits.step(file, input), false);
+    }
+
+    public ListOutcome saveFileKind(PackFileEdits.FileKindInput input) {
+        return change(file -> PackFileEdits.fileKind(file, input), false);
+    }
+
+    public ListOutcome saveRule(PackFileEdits.RuleInput input) {
+        return change(file -> PackFileEdits.rule(file, input), false);
+    }
+
+    /**
+     * A published field, step or kind of file is only closed.
+     *
+     * @param part {@code rule.ID}, {@code step.ID}, {@code file.ID} or {@code field.ID}
+     */
+    public ListOutcome remove(String part) {
+        return change(file -> new PackFileEdits.Edited(PackFileEdits.without(file, part), ""), false);
+    }
+
+    /** The installed packs that have a template. */
+    public List<PackDescription> templates() {
+        return installed.all().stream().filter(pack -> installed.template(pack.id()).isPresent()).toList();
+    }
+
+    /** Adds the fields, steps and rules of an installed pack's template. Those with an id that the brand has stay as they are. */
+    public ListOutcome copyTemplate(String pack) {
+        return installed.template(pack)
+                .map(template -> change(file -> new PackFileEdits.Edited(PackFileEdits.adding(file, template), ""), false))
+                .orElseGet(() -> ListOutcome.NotStored.of("pack", "own-rules.no-template", pack));
+    }
+
+    /** Replaces the draft. */
+    public ListOutcome importFile(byte[] json) {
+        if (json.length > FILE_BYTES_MAX) {
+            return ListOutcome.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
+        }
+        String text = new String(json, TextEncoding.unicodeOf(json)).replaceFirst("^\uFEFF", "");
+        if (text.contains("\uFFFD")) {
+            return ListOutcome.NotStored.of("", "own-rules.not-unicode");
+        }
+        return switch (PackFileReader.read(text)) {
+            case PackFileReader.NotRead refused -> new ListOutcome.NotStored(List.of(PackFileFaults.ofImport(refused.fault())));
+            case PackFileReader.Read read -> change(file -> new PackFileEdits.Edited(read.file(), ""), true);
+        };
+    }
+
+    public void discard() {
+        unitOfWork.inTransaction(() -> {
+            ruleSets.storeDraft(Optional.empty());
+            return true;
+        });
+    }
+
+    private ListOutcome change(Function<PackFile, PackFileEdits.Edited> edit, boolean imported) {
+        return unitOfWork.inTransaction(() -> {
+            Optional<PackFile> draft = ruleSets.lockDraft().file();
+            PackFile published = published();
+            return storeDraft(edit.apply(draft.orElse(published)), published, imported);
+        });
+    }
+
+    private ListOutcome storeDraft(PackFileEdits.Edited edited, PackFile published, boolean imported) {
+        PackFile file = PackFileEdits.keepingClosed(edited.file(), published);
+        List<FieldFault> faults = PackFileFaults.of(file, published, imported);
+        if (!faults.isEmpty()) {
+            return new ListOutcome.NotStored(faults);
+        } else if (PackFileWriter.write(file).getBytes(StandardCharsets.UTF_8).length > FILE_BYTES_MAX) {
+            return ListOutcome.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
+        }
+        ruleSets.storeDraft(Optional.of(file).filter(one -> !one.equals(published)));
+        return new ListOutcome.Stored(edited.id().isEmpty() ? List.of() : List.of(edited.id()), 0, 1, List.of());
+    }
+
+    private PackFile published() {
+        return ruleSets.newest().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
+    }
+}

@@ -1,0 +1,56 @@
+package com.jitrace.app.extension.editing;
+
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.app.extension.PackCursor;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import jakarta.inject.Inject;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Puts a published version in force when its note is final. A refused one becomes the draft again, unless there is a newer draft. */
+@ApplicationScoped
+public class RuleSetNoteTask implements Chore {
+    private final Databases databases;
+    private final RuleSetRepository ruleSets;
+    private final RuleSetNotes notes;
+
+    @Inject
+    RuleSetNoteTask(Databases databases, RuleSetRepository ruleSets, RuleSetNotes notes) {
+        this.databases = databases;
+        this.ruleSets = ruleSets;
+        this.notes = notes;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> ruleSets.pending().isPresent() ? 0 : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        if (databases.readOnly(brand, ruleSets::pending).isEmpty()) {
+            return;
+        }
+        databases.of(brand, session -> {
+            boolean hasDraft = !ruleSets.lockDraft().content().isEmpty();
+            ruleSets.pending().ifPresent(version -> {
+                PackFile file = ruleSets.file(version.number()).orElseThrow().file();
+                if (notes.isRefused(session, version.outboxId())) {
+                    ruleSets.settle(version.number(), RuleSetVersion.VersionState.REFUSED, 0);
+                    if (!hasDraft) {
+                        ruleSets.storeDraft(Optional.of(file));
+                    }
+                }
+                notes.leafIndex(session, version.outboxId()).ifPresent(leafIndex -> {
+                    ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
+                    new PackCursor(session).follow(file);
+                });
+            });
+            return true;
+        });
+    }
+}

@@ -1,0 +1,71 @@
+package com.jitrace.app.extension.editing;
+
+import java.nio.charset.StandardCharsets;
+import com.jitrace.app.organisation.account.SignedIn;
+import org.hibernate.Session;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.gateway.Outcome;
+
+/** Commits to a version on the chain (docs/spec/documents.md), and finds the place of its note in the log. */
+@ApplicationScoped
+class RuleSetNotes {
+    record Sent(String commitment, long outboxId) {}
+
+    private final Organisations organisations;
+    private final ChainRules rules;
+    private final Commitments commitments;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+
+    @Inject
+    RuleSetNotes(Organisations organisations, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
+        this.organisations = organisations;
+        this.rules = rules;
+        this.commitments = commitments;
+        this.outbox = outbox;
+        this.chain = chain;
+    }
+
+    boolean arePossible() {
+        return rules.haveNotes();
+    }
+
+    /** Call it outside transactions. */
+    String partyOf(OrganisationId brand) {
+        return organisations.brandParty(brand);
+    }
+
+    Sent send(Session session, SignedIn who, String party, int version, String content) {
+        String commitment = commitments.createCommitment(
+                session,
+                CanonicalJson.EMPTY
+                        .with("packFile", Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
+                        .with("version", version));
+        return new Sent(commitment, outbox.add(session, who.organisation(), party, "rules", who, List.of(new Note(commitment))));
+    }
+
+    boolean isRefused(Session session, long outboxId) {
+        return outbox.refused(session, outboxId).isPresent();
+    }
+
+    /** Empty until it is final. */
+    Optional<Long> leafIndex(Session session, long outboxId) {
+        // entries follow their batch's own leaf
+        return outbox.certified(session, outboxId)
+                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
+                        ? Optional.of(batch.firstIndex() + 1 + sent.firstEntry())
+                        : Optional.empty());
+    }
+}

@@ -1,0 +1,88 @@
+package com.jitrace.app.extension.editing;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.spi.packfile.PackFile;
+import java.util.Optional;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Job;
+import jakarta.inject.Inject;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.util.ArrayList;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+
+/** Tries the signed-in brand's draft, and makes it the next version. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class RuleSetPublicationService {
+    public static final String DRY_RUN = "rules.dry-run";
+
+    private final UnitOfWork unitOfWork;
+    private final RuleSetRepository ruleSets;
+    private final Jobs jobs;
+    private final RuleSetNotes notes;
+
+    @Inject
+    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, Jobs jobs, RuleSetNotes notes) {
+        this.unitOfWork = unitOfWork;
+        this.ruleSets = ruleSets;
+        this.jobs = jobs;
+        this.notes = notes;
+    }
+
+    /** Empty without a draft. */
+    public Optional<Job> startDryRun() {
+        return unitOfWork.inOwnDatabase(session -> ruleSets.draft().content().isEmpty()
+                ? Optional.empty()
+                : Optional.of(jobs.start(session, new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
+    }
+
+    /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
+    public ListOutcome publish() {
+        SignedIn who = unitOfWork.user();
+        String party = notes.partyOf(who.organisation());
+        return unitOfWork.inOwnDatabase(session -> {
+            RuleSetRepository.StoredDraft stored = ruleSets.lockDraft();
+            if (stored.content().isEmpty()) {
+                return ListOutcome.NotStored.of("", "own-rules.no-draft");
+            } else if (ruleSets.pending().isPresent()) {
+                return ListOutcome.NotStored.of("", "own-rules.pending");
+            }
+            PackFile draft = stored.file().orElseThrow();
+            PackFile inForce = ruleSets.inForce().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
+            int number = ruleSets.nextNumber();
+            List<Long> submissions = new ArrayList<>();
+            if (!needsNote(draft, inForce)) {
+                ruleSets.addWithoutNote(draft, who.accountId(), unitOfWork.now());
+            } else if (!notes.arePossible()) {
+                return ListOutcome.NotStored.of("", "own-rules.chain-too-old");
+            } else if (stored.dryRun().isEmpty() && needsDryRun(draft, inForce)) {
+                return ListOutcome.NotStored.of("", "own-rules.try-first");
+            } else {
+                RuleSetNotes.Sent note = notes.send(session, who, party, number, stored.content());
+                ruleSets.add(
+                        new RuleSetVersion(number, RuleSetVersion.VersionState.PENDING, note.commitment(), note.outboxId(), 0, who.accountId(), unitOfWork.now()),
+                        stored.content());
+                submissions.add(note.outboxId());
+            }
+            ruleSets.storeDraft(Optional.empty());
+            return new ListOutcome.Stored(List.of(String.valueOf(number)), 1, 0, submissions);
+        });
+    }
+
+    private static boolean needsNote(PackFile draft, PackFile inForce) {
+        return !draft.rules().equals(inForce.rules()) || !draft.steps().equals(inForce.steps()) || !draft.files().equals(inForce.files());
+    }
+
+    /** Without rules there is nothing to try. */
+    static boolean needsDryRun(PackFile draft, PackFile inForce) {
+        return !draft.rules().isEmpty() && needsNote(draft, inForce);
+    }
+}

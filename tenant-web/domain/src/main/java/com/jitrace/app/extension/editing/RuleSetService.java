@@ -1,0 +1,66 @@
+package com.jitrace.app.extension.editing;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.spi.packfile.PackFile;
+import java.util.Optional;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.extension.ruleset.DryRunResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+
+/** Reads the signed-in brand's versions and its draft. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class RuleSetService {
+    private static final int VERSIONS_MAX = 50;
+
+    /**
+     * @param published the version in force, or a newer one that waits for the chain
+     * @param versions the newest ones first
+     */
+    public record Overview(PackFile published, Optional<PackFile> draft, Optional<DryRunResult> dryRun, List<RuleSetVersion> versions) {
+        /** What the forms change. */
+        public PackFile edited() {
+            return draft.orElse(published);
+        }
+
+        public boolean needsDryRun() {
+            return dryRun.isEmpty() && draft.filter(file -> RuleSetPublicationService.needsDryRun(file, published)).isPresent();
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final RuleSetRepository ruleSets;
+    private final RuleSetNoteTask notes;
+
+    @Inject
+    RuleSetService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, RuleSetNoteTask notes) {
+        this.notes = notes;
+        this.unitOfWork = unitOfWork;
+        this.ruleSets = ruleSets;
+    }
+
+    /** Does not wait for the next maintenance to put a version in force whose note is final. */
+    public Overview overview() {
+        notes.run(unitOfWork.user().organisation());
+        return unitOfWork.inTransaction(() -> {
+            RuleSetRepository.StoredDraft draft = ruleSets.draft();
+            return new Overview(
+                    ruleSets.newest().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY),
+                    draft.file(),
+                    DryRunResult.parse(draft.dryRun()),
+                    ruleSets.versions(VERSIONS_MAX));
+        });
+    }
+
+    /** The JSON of a version as its note commits to it; of the draft for the number 0. */
+    public Optional<String> export(int number) {
+        return unitOfWork.readOnly(() -> number == 0
+                ? Optional.of(ruleSets.draft().content()).filter(content -> !content.isEmpty())
+                : ruleSets.file(number).map(RuleSetRepository.StoredFile::content));
+    }
+}

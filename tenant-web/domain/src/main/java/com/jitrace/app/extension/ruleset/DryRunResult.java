@@ -1,0 +1,71 @@
+package com.jitrace.app.extension.ruleset;
+
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.List;
+import com.jitrace.chain.entry.Json;
+import java.util.function.Function;
+import com.jitrace.chain.entry.CanonicalJson;
+
+/**
+ * What a draft would have done with the brand's recent steps, and what it would do with its stock.
+ *
+ * @param steps how many were replayed
+ * @param complete false when there were more steps or more stock than a dry run takes
+ * @param rules those of the draft in its order
+ */
+public record DryRunResult(long steps, boolean complete, List<RuleResult> rules) {
+    /**
+     * @param steps at which the draft's rule fires
+     * @param stepsNow the same for the rule with this id in the version in force
+     * @param stock the unsold items that it would stop
+     */
+    public record RuleResult(String rule, long steps, long stepsNow, long stock, List<FiredExample> examples) {}
+
+    /**
+     * @param goods like {@code 7F3KQ/0-11}
+     * @param step its name; "" for stock
+     */
+    public record FiredExample(String goods, String step) {}
+
+    String json() {
+        return CanonicalJson.EMPTY
+                .with("steps", steps)
+                .with("complete", complete ? 1 : 0)
+                .with("rules", new Json.Array(rules.stream()
+                        .<Json>map(one -> CanonicalJson.EMPTY
+                                .with("rule", one.rule())
+                                .with("steps", one.steps())
+                                .with("stepsNow", one.stepsNow())
+                                .with("stock", one.stock())
+                                .with("examples", new Json.Array(one.examples().stream()
+                                        .<Json>map(example -> CanonicalJson.EMPTY.with("goods", example.goods()).with("step", example.step()))
+                                        .toList())))
+                        .toList()))
+                .toString();
+    }
+
+    /** Empty for "". */
+    public static Optional<DryRunResult> parse(String stored) {
+        if (stored.isEmpty()) {
+            return Optional.empty();
+        }
+        CanonicalJson json = CanonicalJson.parse(stored.getBytes(StandardCharsets.UTF_8));
+        return Optional.of(new DryRunResult(
+                json.whole("steps"),
+                json.whole("complete") == 1,
+                objects(json, "rules")
+                        .map(one -> new RuleResult(
+                                one.text("rule"),
+                                one.whole("steps"),
+                                one.whole("stepsNow"),
+                                one.whole("stock"),
+                                objects(one, "examples").map(example -> new FiredExample(example.text("goods"), example.text("step"))).toList()))
+                        .toList()));
+    }
+
+    private static Stream<CanonicalJson> objects(CanonicalJson json, String key) {
+        return json.objects(key, Function.identity()).stream();
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.insight.industry;
+
+import java.util.stream.Stream;
+import java.util.Set;
+import com.jitrace.spi.packfile.RuleDefinition;
+import com.jitrace.app.extension.OwnRules;
+import java.util.Map;
+import java.util.List;
+import java.util.HashSet;
+import java.util.HashMap;
+import com.jitrace.app.extension.ruleset.DryRunResult;
+import java.util.ArrayList;
+import com.jitrace.spi.Finding;
+
+/** Counts where rules fire during a dry run, by the codes of their findings. */
+final class DryRunTally {
+    private static final int EXAMPLES_MAX = 3;
+
+    private static final class Count {
+        final Set<String> entries = new HashSet<>();
+        final Set<String> entriesNow = new HashSet<>();
+        final List<DryRunResult.FiredExample> ofSteps = new ArrayList<>();
+        final List<DryRunResult.FiredExample> ofStock = new ArrayList<>();
+        long stock;
+    }
+
+    private final Map<String, Count> counts = new HashMap<>();
+
+    /** A rule that reads what is typed with a step, or where it goes, says nothing about goods at rest. */
+    static boolean canStopStock(RuleDefinition rule) {
+        return rule.effect() == Finding.Severity.STOP
+                && rule.facts().noneMatch(name -> name.startsWith("step.") && !name.equals("step.back"));
+    }
+
+    void countStep(String code, String entry, String goods, String step) {
+        Count count = of(code);
+        if (count.entries.add(entry) && count.ofSteps.size() < EXAMPLES_MAX) {
+            count.ofSteps.add(new DryRunResult.FiredExample(goods, step));
+        }
+    }
+
+    void countStepNow(String code, String entry) {
+        of(code).entriesNow.add(entry);
+    }
+
+    void countStock(String code, String goods, int items) {
+        Count count = of(code);
+        count.stock += items;
+        if (count.ofStock.size() < EXAMPLES_MAX) {
+            count.ofStock.add(new DryRunResult.FiredExample(goods, ""));
+        }
+    }
+
+    private Count of(String code) {
+        return counts.computeIfAbsent(code, first -> new Count());
+    }
+
+    DryRunResult result(OwnRules draft, long steps, boolean complete) {
+        return new DryRunResult(
+                steps,
+                complete,
+                draft.file().rules().stream()
+                        .map(rule -> {
+                            Count count = of(draft.pack().code(rule));
+                            return new DryRunResult.RuleResult(
+                                    rule.id(),
+                                    count.entries.size(),
+                                    count.entriesNow.size(),
+                                    count.stock,
+                                    Stream.concat(count.ofSteps.stream(), count.ofStock.stream()).toList());
+                        })
+                        .toList());
+    }
+}

@@ -1,0 +1,144 @@
+package com.jitrace.app.insight.industry;
+
+import com.jitrace.spi.Values;
+import java.util.TreeMap;
+import java.util.Set;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.goods.context.ItemContexts;
+import jakarta.inject.Inject;
+import com.jitrace.app.sync.readmodel.EventRows;
+import java.time.Duration;
+import com.jitrace.app.extension.ruleset.DryRunResult;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.goods.context.ContextQuery;
+import java.util.stream.Collectors;
+import java.time.Clock;
+import java.util.function.BiConsumer;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Replays the brand's recent steps against its draft and the version in force, and looks for the stock that the draft would stop. */
+@ApplicationScoped
+class RuleDryRunJob implements JobHandler {
+    private static final Duration PERIOD = Duration.ofDays(90);
+    private static final int STEPS_MAX = 10_000;
+    private static final int STOCK_RUNS_MAX = 10_000;
+    private static final List<String> STEPS_OF_STOCK = List.of("ship", "sell", "build-in");
+
+    private final Databases databases;
+    private final Clock clock;
+    private final Organisations organisations;
+    private final RuleSetRepository ruleSets;
+    private final StepReplay replay;
+    private final ItemContexts contexts;
+    private final ReadModel model;
+
+    @Inject
+    RuleDryRunJob(Databases databases, Clock clock, Organisations organisations, RuleSetRepository ruleSets, StepReplay replay, ItemContexts contexts, ReadModel model) {
+        this.databases = databases;
+        this.clock = clock;
+        this.organisations = organisations;
+        this.ruleSets = ruleSets;
+        this.replay = replay;
+        this.contexts = contexts;
+        this.model = model;
+    }
+
+    @Override
+    public String kind() {
+        return RuleSetPublicationService.DRY_RUN;
+    }
+
+    @Override
+    public JobResult run(JobRun run) {
+        OrganisationId brand = run.organisation();
+        RuleSetRepository.StoredDraft stored = databases.readOnly(brand, ruleSets::draft);
+        if (stored.content().isEmpty()) {
+            return new JobResult.NotDone("own-rules.no-draft", "");
+        }
+        OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
+        OwnRules inForce = databases.read(brand, contexts::packs).own();
+        String party = organisations.brandParty(brand);
+        long since = clock.millis() - PERIOD.toMillis();
+        List<ItemEvent> steps = databases.read(brand, session -> new EventRows(session).newest(STEPS_MAX)).stream()
+                .filter(step -> step.blockTime() >= since)
+                .toList();
+        List<ItemRun> stock = databases.read(brand, session -> model.unsold(session, STOCK_RUNS_MAX));
+        DryRunTally tally = new DryRunTally();
+        long done = 0;
+        for (ItemEvent step : steps) {
+            run.progress(done++, steps.size() + stock.size());
+            fire(brand, party, step, draft, (rule, one) -> tally.countStep(rule, step.entry(), one.goods().name(), one.step().name()));
+            fire(brand, party, step, inForce, (rule, one) -> tally.countStepNow(rule, step.entry()));
+        }
+        for (Map.Entry<String, List<ItemRun>> batch : stock.stream().collect(Collectors.groupingBy(ItemRun::ref, TreeMap::new, Collectors.toList())).entrySet()) {
+            run.progress(done, steps.size() + stock.size());
+            countStock(brand, party, draft, batch.getKey(), batch.getValue(), tally);
+            done += batch.getValue().size();
+        }
+        DryRunResult result = tally.result(
+                draft,
+                steps.stream().map(ItemEvent::entry).distinct().count(),
+                steps.size() < STEPS_MAX && stock.size() < STOCK_RUNS_MAX);
+        return databases.inTransaction(brand, () -> {
+            if (!ruleSets.lockDraft().content().equals(stored.content())) {
+                return new JobResult.NotDone("own-rules.changed-meanwhile", "");
+            }
+            ruleSets.storeDryRun(result);
+            return new JobResult.Finished(Optional.empty(), "");
+        });
+    }
+
+    private void fire(OrganisationId brand, String party, ItemEvent step, OwnRules rules, BiConsumer<String, StepReplay.Replayed> fired) {
+        if (!StepReplay.judges(rules, step)) {
+            return;
+        }
+        for (StepReplay.Replayed one : replay.of(brand, party, step, rules)) {
+            if (one.before().pack().isOwn()) {
+                rules.pack()
+                        .checkStep(one.step(), one.before().context(), one.before().circumstances())
+                        .forEach(finding -> fired.accept(finding.text().key(), one));
+            }
+        }
+    }
+
+    /** As if the brand sent the items to a new partner, sold them or built them in. */
+    private void countStock(OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, DryRunTally tally) {
+        Set<String> counted = draft.file().rules().stream()
+                .filter(DryRunTally::canStopStock)
+                .map(draft.pack()::code)
+                .collect(Collectors.toSet());
+        if (counted.isEmpty()) {
+            return;
+        }
+        ContextQuery query = ContextQuery.of(ContextQuery.Purpose.RULES, party, clock.instant()).withOwn(Optional.of(draft));
+        List<Run.Span> spans = runs.stream().map(one -> one.run().span()).toList();
+        ProcessStep.Party by = new ProcessStep.Party(party, "", true);
+        for (ItemGroup group : databases.read(brand, session -> contexts.of(session, query, ref, spans))) {
+            group.packs().stream()
+                    .filter(item -> item.pack().isOwn())
+                    .flatMap(item -> STEPS_OF_STOCK.stream()
+                            .map(name -> new ProcessStep(name, query.now(), "", "", by, Optional.empty(), Values.NONE))
+                            .flatMap(step -> draft.pack().checkStep(step, item.context(), item.circumstances()).stream()))
+                    .map(finding -> finding.text().key())
+                    .filter(counted::contains)
+                    .distinct()
+                    .forEach(rule -> tally.countStock(rule, group.name(), group.run().count()));
+        }
+    }
+}

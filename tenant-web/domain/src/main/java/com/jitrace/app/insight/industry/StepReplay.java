@@ -1,0 +1,90 @@
+package com.jitrace.app.insight.industry;
+
+import java.util.Set;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import java.util.List;
+import com.jitrace.app.goods.context.ItemSteps;
+import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.spi.ItemContext;
+import java.time.Instant;
+import jakarta.inject.Inject;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.spi.Circumstances;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.spi.Act;
+
+/** Asks packs and own rules about a final step again. */
+@ApplicationScoped
+class StepReplay {
+    /**
+     * @param after the goods as the step left them
+     * @param before the same item for the rules, with the step's circumstances
+     */
+    record Replayed(ItemGroup goods, PackItem after, PackItem before) {
+        ProcessStep step() {
+            return after.context().steps().getLast();
+        }
+    }
+
+    private final Databases databases;
+    private final ItemContexts contexts;
+
+    @Inject
+    StepReplay(Databases databases, ItemContexts contexts) {
+        this.databases = databases;
+        this.contexts = contexts;
+    }
+
+    /** With the own rules that were in force before it on the chain. */
+    List<Replayed> of(OrganisationId brand, String brandParty, ItemEvent step) {
+        return of(brand, brandParty, step, databases.read(brand, session -> contexts.ownRules(session, step)));
+    }
+
+    /** One for each pack and group of goods, with today's values of product and lot. */
+    List<Replayed> of(OrganisationId brand, String brandParty, ItemEvent step, OwnRules own) {
+        Instant at = Instant.ofEpochMilli(step.happenedAt());
+        ContextQuery query = new ContextQuery(ContextQuery.Purpose.RULES, brandParty, "", at, step.region(), "")
+                .withOwn(Optional.of(own).filter(rules -> judges(rules, step)));
+        return databases.read(brand, session -> {
+            List<ItemGroup> groups = contexts.after(session, query, step);
+            Set<String> markets = groups.isEmpty() ? Set.of() : contexts.markets(session, step.toParty(), at);
+            return groups.stream()
+                    .flatMap(group -> group.packs().stream().map(item -> replayed(group, item, step, markets)))
+                    .toList();
+        });
+    }
+
+    static boolean judges(OwnRules rules, ItemEvent step) {
+        return switch (step.act()) {
+            case "observe" -> !step.doc().isEmpty() && !rules.file().steps().isEmpty();
+            case "assemble" -> rules.concerns(step.id().part() > 0 ? "build-in" : "assemble");
+            case "disassemble" -> rules.concerns(step.id().part() > 0 ? "take-out" : "disassemble");
+            // the chain has a part that stays at a gate, and goods that the brand takes back, as such shipments
+            case "ship" -> !step.isToItself() && step.sender().equals(step.author()) && rules.concerns("ship");
+            default -> rules.concerns(step.act());
+        };
+    }
+
+    private static Replayed replayed(ItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
+        ItemContext before = ItemSteps.beforeLast(after.context(), ItemContexts.status(step.prior().status()));
+        return new Replayed(
+                group, after, after.withContext(before).askedAt(checkpoint(after.context().steps().getLast(), before), markets));
+    }
+
+    /** The chain does not say who asked, but a supplier's part comes to the brand through a gate. */
+    private static Circumstances.Checkpoint checkpoint(ProcessStep step, ItemContext before) {
+        if (step.is(Act.RECEIVE) && step.by().isBrand() && before.last("commission").filter(made -> !made.by().isBrand()).isPresent()) {
+            return Circumstances.Checkpoint.GATE;
+        }
+        return step.is(Act.RELEASE) && before.last("assemble").isPresent()
+                ? Circumstances.Checkpoint.FINAL_CHECK
+                : Circumstances.Checkpoint.NONE;
+    }
+}

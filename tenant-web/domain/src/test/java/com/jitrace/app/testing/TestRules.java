@@ -1,0 +1,27 @@
+package com.jitrace.app.testing;
+
+import com.jitrace.app.extension.editing.RuleSetNoteTask;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.charset.StandardCharsets;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.table.ListOutcome;
+
+/** Puts a brand's pack file in force as its administrator would. */
+public final class TestRules {
+    private TestRules() {}
+
+    /** Imports it, tries it and publishes it. */
+    public static void publish(SignedIn administrator, String json) {
+        TestApplication application = TestApplication.running();
+        assertThat(application.as(administrator, () -> application.the(RuleSetDraftService.class).importFile(json.getBytes(StandardCharsets.UTF_8))))
+                .isInstanceOf(ListOutcome.Stored.class);
+        RuleSetPublicationService publication = application.the(RuleSetPublicationService.class);
+        application.as(administrator, publication::startDryRun);
+        application.settleAndPublish();
+        assertThat(application.as(administrator, publication::publish)).isInstanceOf(ListOutcome.Stored.class);
+        application.settleAndPublish();
+        application.the(RuleSetNoteTask.class).run(administrator.organisation());
+    }
+}

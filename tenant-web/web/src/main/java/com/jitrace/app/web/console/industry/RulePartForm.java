@@ -1,0 +1,232 @@
+package com.jitrace.app.web.console.industry;
+
+import com.jitrace.app.text.Translated;
+import java.util.stream.Stream;
+import com.jitrace.spi.packfile.StepDefinition;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import jakarta.enterprise.context.RequestScoped;
+import com.jitrace.app.extension.editing.PackFileEdits;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.app.extension.editing.OperandReader;
+import com.jitrace.spi.packfile.Operand;
+import org.jspecify.annotations.Nullable;
+import jakarta.inject.Named;
+import java.util.Map;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.console.form.ListMessages;
+import java.util.List;
+import java.io.InputStream;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import com.jitrace.app.web.console.layout.Here;
+import java.util.HashMap;
+import com.jitrace.app.extension.editing.FieldInput;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.FactType;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.Unit;
+import com.jitrace.spi.Act;
+
+/**
+ * The dialogs for a field, a step and a kind of file, and the import. Their inputs are plain parameters, like those of a rule's rows: the
+ * stored values until the dialog is sent, and the sent ones afterwards.
+ */
+@Named
+@RequestScoped
+public class RulePartForm {
+    /** One entry of a list box. */
+    public record Option(String value, String label) {}
+
+    private static final List<String> ENDING_STEPS = List.of("assemble", "disassemble", "take-out", "return", "receive", "unpack");
+
+    private final RulesPage page;
+    private final RuleSetDraftService drafts;
+    private final ListMessages messages;
+    private final Here here;
+    private final Shell shell;
+    private @Nullable SentFile file;
+    private @Nullable Map<String, List<String>> stored;
+
+    @Inject
+    RulePartForm(RulesPage page, RuleSetDraftService drafts, ListMessages messages, Here here, Shell shell) {
+        this.page = page;
+        this.drafts = drafts;
+        this.messages = messages;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public String value(String name) {
+        return String.join("\n", values(name));
+    }
+
+    public boolean has(String name, String value) {
+        return values(name).contains(value);
+    }
+
+    private List<String> values(String name) {
+        if (!here.text("dialog").isEmpty()) {
+            return here.texts(name);
+        } else if (stored == null) {
+            stored = stored(here.text("open"), here.text("id"));
+        }
+        return stored.getOrDefault(name, List.of());
+    }
+
+    private Map<String, List<String>> stored(String dialog, String id) {
+        PackFile edited = page.file();
+        Map<String, List<String>> all = new HashMap<>();
+        switch (dialog) {
+            case "field" -> {
+                all.put("owner", List.of(here.text("step").isEmpty() ? "PRODUCT" : here.text("step")));
+                all.put("type", List.of(here.text("step").isEmpty() ? "TEXT" : "NUMBER"));
+                all.put("shown", tick(here.text("step").isEmpty()));
+                page.fields().stream()
+                        .filter(row -> row.field().id().equals(id) && row.step().equals(here.text("step")))
+                        .forEach(row -> putField(row, all));
+            }
+            case "step" ->
+                edited.step(id).ifPresent(step -> {
+                    putCommon(step.label(), edited.page().contains("last." + id + "." + Facts.PASSED), step.closed(), all);
+                    all.put("after-sale", tick(step.afterSale()));
+                    all.put("ended-by", step.endedBy());
+                });
+            default ->
+                edited.fileKind(id).ifPresent(kind -> putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all));
+        }
+        return all;
+    }
+
+    private void putField(RulesPage.FieldRow row, Map<String, List<String>> all) {
+        FieldDefinition field = row.field();
+        putCommon(field.label(), row.shown(), field.closed(), all);
+        all.put("owner", List.of(row.step().isEmpty() ? field.target().name() : row.step()));
+        all.put("type", List.of(field.factType().name()));
+        all.put("unit", field.unit().map(Unit::symbol).stream().toList());
+        all.put("choices", field.choices());
+        all.put("required", tick(field.required()));
+        all.put("min", List.of(page.wording().limit(field.min())));
+        all.put("max", List.of(page.wording().limit(field.max())));
+    }
+
+    private static void putCommon(LocalizedText label, boolean shown, boolean closed, Map<String, List<String>> all) {
+        Translated typed = asTyped(label);
+        all.put("label", List.of(typed.english()));
+        all.put("chinese-label", List.of(typed.chinese()));
+        all.put("shown", tick(shown));
+        all.put("retired", tick(closed));
+    }
+
+    /** A text for all languages goes back into the input of its script. */
+    static Translated asTyped(LocalizedText text) {
+        Translated both = Translated.by(language -> text.in(language.locale()));
+        if (!both.english().equals(both.chinese())) {
+            return both;
+        }
+        return both.english().codePoints().anyMatch(Character::isIdeographic)
+                ? new Translated("", both.chinese())
+                : new Translated(both.english(), "");
+    }
+
+    private static List<String> tick(boolean ticked) {
+        return ticked ? List.of("on") : List.of();
+    }
+
+    /** What a field can belong to; a known field stays where it is. */
+    public List<Option> owners() {
+        return Stream.concat(
+                        Stream.of("PRODUCT", "LOT").map(target -> new Option(target, shell.say("fields.target." + target))),
+                        Stream.concat(page.steps().stream().map(StepDefinition::id), Stream.of(Act.values()).map(Act::id))
+                                .map(step -> new Option(step, shell.say("own-rules.of-step", page.wording().point(step)))))
+                .filter(option -> here.text("id").isEmpty() || has("owner", option.value()))
+                .toList();
+    }
+
+    public List<FactType> types() {
+        return FieldInput.TYPES;
+    }
+
+    /** The labels of the product's numbers, which can be limits. */
+    public List<String> productNumbers() {
+        return page.wording().facts().all().stream()
+                .filter(fact -> fact.scope() == Fact.Scope.PRODUCT && fact.type() == FactType.NUMBER)
+                .map(page.wording()::label)
+                .toList();
+    }
+
+    public List<Option> endingSteps() {
+        return Stream.of(ENDING_STEPS.stream(), page.steps().stream().map(StepDefinition::id), values("ended-by").stream())
+                .flatMap(names -> names)
+                .distinct()
+                .filter(name -> !name.equals(here.text("id")))
+                .map(name -> new Option(name, page.wording().point(name)))
+                .toList();
+    }
+
+    public @Nullable String saveField() {
+        String owner = here.text("owner");
+        boolean ofStep = !owner.equals("PRODUCT") && !owner.equals("LOT");
+        FactType type = FieldInput.TYPES.stream().filter(one -> one.name().equals(here.text("type"))).findFirst().orElse(FactType.TEXT);
+        boolean number = type == FactType.NUMBER;
+        OperandReader limits = new OperandReader(page.wording());
+        ListOutcome outcome = drafts.saveField(new FieldInput(
+                here.text("id"),
+                ofStep ? FieldDefinition.Target.STEP : FieldDefinition.Target.valueOf(owner),
+                ofStep ? owner : "",
+                type,
+                label(),
+                number ? here.text("unit") : "",
+                type == FactType.CHOICE ? here.text("choices").lines().toList() : List.of(),
+                ofStep && isTicked("required"),
+                isTicked("shown"),
+                isTicked("retired"),
+                ofStep && number ? limits.limit(here.text("min"), here.text("unit")) : Operand.NONE,
+                ofStep && number ? limits.limit(here.text("max"), here.text("unit")) : Operand.NONE));
+        return messages.tell(RulesPage.PAGE, ofStep ? "own-rules.saved" : "fields.saved", outcome);
+    }
+
+    public @Nullable String saveStep() {
+        return messages.tell(
+                RulesPage.PAGE,
+                "own-rules.saved",
+                drafts.saveStep(new PackFileEdits.OwnStepInput(
+                        here.text("id"), label(), isTicked("after-sale"), here.texts("ended-by"), isTicked("shown"), isTicked("retired"))));
+    }
+
+    public @Nullable String saveFileKind() {
+        return messages.tell(
+                RulesPage.PAGE,
+                "own-rules.saved",
+                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"))));
+    }
+
+    public @Nullable String importFile() throws IOException {
+        if (file == null) {
+            return shell.refuse(shell.say("own-rules.choose-file"));
+        }
+        try (InputStream content = file.getInputStream()) {
+            return messages.tell(
+                    RulesPage.PAGE, "own-rules.imported", drafts.importFile(content.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
+        }
+    }
+
+    private Translated label() {
+        return new Translated(here.text("label"), here.text("chinese-label"));
+    }
+
+    private boolean isTicked(String name) {
+        return !here.text(name).isEmpty();
+    }
+
+    public @Nullable SentFile getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable SentFile file) {
+        this.file = file;
+    }
+}
