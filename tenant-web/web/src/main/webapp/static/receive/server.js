@@ -34,7 +34,7 @@ export function createServer(gate, words) {
     snapshot: () => call(`/api/v1/gates/${gate}/snapshot?v=2`, null, SNAPSHOT_LOAD_MILLIS_MAX),
     latestScans: () => call(`/api/v1/gates/${gate}/scans?rows=${ROWS}`),
     errands: () => call(`/api/v1/gates/${gate}/errands`),
-    send: scans => call(`/api/v1/gates/${gate}/scans`, { scans: scans.map(toRequest) }),
+    send: scans => call(`/api/v1/gates/${gate}/scans?lang=${document.documentElement.lang}`, { scans: scans.map(toRequest) }),
     putAside: (scanId, reason) => call(`/api/v1/scans/${scanId}/quarantines`, { words: reason }),
     isUnreachable: error => error instanceof Unreachable,
   };

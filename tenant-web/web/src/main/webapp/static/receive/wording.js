@@ -50,7 +50,7 @@ export function createWording(words, codeOf) {
     return [
       ...(result.say ? [result.say] : []),
       ...(result.unit ? unitSentences(result) : (result.reasons || []).map(reasonCode).map(reasonText)),
-      ...(result.reasons?.map(reasonCode).includes('AGAINST_RULE') ? [result.words] : []),
+      ...(result.ruleTexts ?? (result.reasons?.map(reasonCode).includes('AGAINST_RULE') ? [result.words] : [])),
       ...(result.deviations || []).map(deviationSentence),
       ...(result.keyboard ? [words.keyboard] : []),
       ...(result.toMeasure ? [format('live.to-measure', result.toMeasure)] : []),

@@ -1,5 +1,6 @@
 package com.jitrace.acceptance;
 
+import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.launcher.process.Deadline;
@@ -59,12 +60,17 @@ final class IssuedCodes {
 
     /** Brings so many items of one product to the distributor; returns their codes. */
     List<String> inStock(int items) throws IOException {
+        return inStock(items, ranges -> {});
+    }
+
+    /** @param beforeShipping gets the beginnings of requests about the released items */
+    List<String> inStock(int items, Consumer<List<String>> beforeShipping) throws IOException {
         licence(items);
         List<String> codes = new ArrayList<>();
         while (codes.size() < items) {
             int count = Math.min(BATCH_CODES_MAX, items - codes.size());
             List<String> batch = order(List.of(product.getString("id")), count);
-            deliver(batch, count);
+            deliver(batch, count, beforeShipping);
             Path list = brand.export(batch.getFirst(), "{\"format\":\"csv\"}");
             try (Stream<String> lines = Files.lines(list)) {
                 lines.skip(1).forEach(line -> codes.add(line.split(",", -1)[2]));
@@ -91,9 +97,14 @@ final class IssuedCodes {
 
     /** Releases, ships and receives the first items of each batch. */
     void deliver(List<String> batches, int items) {
+        deliver(batches, items, ranges -> {});
+    }
+
+    private void deliver(List<String> batches, int items, Consumer<List<String>> beforeShipping) {
         String partner = Client.row(brand.get("/api/v1/partners"), "name", DemoSite.DISTRIBUTOR)
                 .getString("party");
         recordAll(brand, "releases", ranges(batches, items), ",\"region\":\"FR-GES\"}");
+        beforeShipping.accept(ranges(batches, items));
         recordAll(brand, "shipments", ranges(batches, items), ",\"to\":\"" + partner + "\"}");
         recordAll(distributor, "receipts", ranges(batches, items), HERE);
     }

@@ -84,7 +84,7 @@ class LimitsInTheManualTest {
                 "docs/integrate/epcis.md; | {exchange.epcis.query.NamingQueries.QUERIES_MAX}, {exchange.epcis.subscription.SubscribingToQueries.SUBSCRIPTIONS_MAX} |",
                 "docs/integrate/epcis.md; about {exchange.epcis.query.EventSearch.EXAMINED_EVENTS_MAX} events",
                 "docs/integrate/epcis.md; more than {exchange.epcis.history.RecordedEntry.LISTED_ITEMS_MAX} items",
-                "docs/customise/industry-packs.md; up to {extension.DefiningFields.FIELDS_MAX} custom fields",
+                "docs/customise/own-rules.md; at most {insight.industry.RuleDryRunJob.STEPS_MAX} steps",
                 "docs/customise/industry-packs.md; `checkStep` | {extension.PackCalls.FINDINGS_MAX} findings",
                 "docs/customise/industry-packs.md; {extension.AnswerWording.SECTIONS_MAX} sections, {extension.AnswerWording.ROWS_MAX} rows, {extension.AnswerWording.CHARACTERS_MAX} characters",
                 "docs/operate/security.md; | password | {organisation.credential.Passwords.LENGTH_MIN} to {organisation.credential.Passwords.LENGTH_MAX} characters",

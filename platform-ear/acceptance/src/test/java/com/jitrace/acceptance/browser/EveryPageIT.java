@@ -63,6 +63,7 @@ class EveryPageIT {
                     "to-findings",
                     "to-customer",
                     "add-field",
+                    "add-rule",
                     "to-passport",
                     "to-leaving",
                     "quality-notice",

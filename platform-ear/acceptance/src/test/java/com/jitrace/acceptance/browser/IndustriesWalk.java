@@ -158,10 +158,10 @@ record IndustriesWalk(FreshBrand site, OrganisationClient house) {
     }
 
     private static void addsAFieldToALot(Desk brand) {
-        brand.open("packs")
+        brand.open("rules")
                 .click("add-field")
                 .fill("label", "Cold store")
-                .choose("target", "LOT")
+                .choose("owner", "LOT")
                 .click("save-field")
                 .isTold("The field is saved");
         brand.open("lots")

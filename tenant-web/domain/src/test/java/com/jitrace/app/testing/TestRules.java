@@ -12,13 +12,15 @@ import com.jitrace.app.table.ListOutcome;
 public final class TestRules {
     private TestRules() {}
 
-    /** Imports it, tries it and publishes it. */
+    /** Imports it, tries it and publishes it, unless it is in force. */
     public static void publish(SignedIn administrator, String json) {
         TestApplication application = TestApplication.running();
         assertThat(application.as(administrator, () -> application.the(RuleSetDraftService.class).importFile(json.getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(ListOutcome.Stored.class);
         RuleSetPublicationService publication = application.the(RuleSetPublicationService.class);
-        application.as(administrator, publication::startDryRun);
+        if (application.as(administrator, publication::startDryRun).isEmpty()) {
+            return;
+        }
         application.settleAndPublish();
         assertThat(application.as(administrator, publication::publish)).isInstanceOf(ListOutcome.Stored.class);
         application.settleAndPublish();

@@ -1,5 +1,8 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.text.Language;
+import com.ibm.icu.util.ULocale;
 import com.jitrace.app.text.WrittenYesNo;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.text.WrittenDay;
@@ -54,9 +57,20 @@ public record OperandReader(RuleWording wording) {
             case DAY -> only(WrittenDay.meanings(typed).stream().filter(day -> day.first().equals(day.last())).map(day -> day.first().toString()), typed);
             case YES_NO -> WrittenYesNo.read(typed).map(yes -> yes ? "yes" : "no").orElse(typed);
             case CHOICE -> choice(fact, typed).orElse(typed);
-            case COUNTRY, REGION -> PLACECODE;
+            case COUNTRY -> country(typed);
+            case REGION -> Regions.read(typed).orElse(typed);
             case TEXT, GTIN, PRESENCE -> typed;
         };
+    }
+
+    /** By its code, also of three letters, or by its name in a language of the console. */
+    private static String country(String typed) {
+        return Language.CONSOLE.stream()
+                .flatMap(language -> Regions.countries(language).stream())
+                .filter(one -> isSame(one.code(), typed) || isSame(one.name(), typed) || isSame(ULocale.getISO3Country("_" + one.code()), typed))
+                .map(Regions.Choice::code)
+                .findFirst()
+                .orElse(typed);
     }
 
     private Optional<String> choice(Fact fact, String typed) {

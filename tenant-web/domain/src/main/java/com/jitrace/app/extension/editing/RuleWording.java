@@ -1,5 +1,6 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.RuleDefinition;
 import com.jitrace.spi.packfile.PackFile;
@@ -108,7 +109,8 @@ public final class RuleWording {
         return switch (fact.type()) {
             case YES_NO -> texts.say("own-rules.value." + value);
             case CHOICE -> fact.field().map(field -> field.choiceLabel(value).in(language)).orElseGet(() -> texts.say("own-rules.value." + value));
-            case COUNTRY, REGION -> PLACENAME;
+            case COUNTRY -> Regions.countryName(value, texts.language());
+            case REGION -> Regions.shortName(value, texts.language());
             case TEXT, NUMBER, DAY, GTIN, PRESENCE -> value;
         };
     }

@@ -33,8 +33,7 @@ public record AssemblySnapshot(
             String productId,
             OrganisationId brand,
             ItemState state,
-            boolean held,
-            boolean recalled) {
+            boolean held) {
         /** {@code ref/index}. */
         public String name() {
             return ref + "/" + index;

@@ -171,9 +171,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
         }
         return switch (part.state().status()) {
             case ItemState.RELEASED ->
-                !part.held()
-                        ? Optional.of("assembly.not-here")
-                        : part.recalled() ? Optional.of("assembly.recalled") : Optional.<String>empty();
+                part.held() ? Optional.empty() : Optional.of("assembly.not-here");
             case ItemState.CONSUMED -> Optional.of("assembly.consumed");
             case ItemState.DESTROYED, ItemState.CANCELLED -> Optional.of("assembly.scrapped");
             case ItemState.ISSUED -> Optional.of("assembly.not-commissioned");

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -66,7 +68,7 @@ public class AssemblingItems {
     private final LotPicker picker;
     private final BenchMovements movements;
     private final CountedFlows flows;
-    private final BlockedContentsRule contents;
+    private final ReadModel model;
 
     @Inject
     AssemblingItems(
@@ -75,8 +77,8 @@ public class AssemblingItems {
             LotPicker picker,
             BenchMovements movements,
             CountedFlows flows,
-            BlockedContentsRule contents) {
-        this.contents = contents;
+            ReadModel model) {
+        this.model = model;
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.picker = picker;
@@ -125,12 +127,7 @@ public class AssemblingItems {
                                     AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole), bench, item, where)
                             .and(byCode)
                             .and(picked.refusals())
-                            .and(heldBack(bench, unitOfWork.user().organisation()))
-                            .and(
-                                    item.brand().equals(unitOfWork.user().organisation())
-                                            ? List.of()
-                                            : heldBack(bench, item.brand()))
-                            .and(contents.refusals(bench.parts()));
+                            .and(item.brand().equals(unitOfWork.user().organisation()) ? List.of() : heldByBuilder(bench));
                     return isMadeNow(item)
                             ? built.without("assembly.item-not-commissioned")
                             : built.without(AsBuilt.SOLD);
@@ -140,12 +137,10 @@ public class AssemblingItems {
 
     private AsBuilt withHistory(
             AsBuilt built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
-        LocalDate today =
-                TimeZones.day(unitOfWork.now(), where.map(PlaceInput::region).orElse(""));
-        return unitOfWork.readDatabaseOf(item.brand(), session -> {
-            PartHistory history = new PartHistory(session, bench);
-            return built.and(history.expired(today)).withUsed(history.used());
-        });
+        String region = where.map(PlaceInput::region).orElse("");
+        return unitOfWork.inDatabaseOf(item.brand(), session -> built.and(
+                        new PartRefusals(new BlockedParts(session, model), unitOfWork.now(), region).of(bench))
+                .withUsed(new PartHistory(session, bench).used()));
     }
 
     /** A brand's own item is recorded as made with its first parts. */
@@ -154,9 +149,9 @@ public class AssemblingItems {
                 && item.brand().equals(unitOfWork.user().organisation());
     }
 
-    /** Parts and lots that an organisation holds back because of their quality. */
-    private List<Refusal> heldBack(AssemblySnapshot bench, OrganisationId by) {
-        return unitOfWork.inDatabaseOf(by, session -> {
+    /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
+    private List<Refusal> heldByBuilder(AssemblySnapshot bench) {
+        return unitOfWork.inOwnDatabase(session -> {
             Holds holds = new Holds(session);
             List<Refusal> held = new ArrayList<>();
             bench.parts().stream()

@@ -106,14 +106,14 @@ class BenchMovements {
         });
     }
 
-    /** What the rules have against releasing the brand's own items among these by their final check. */
-    List<Refusal> againstRelease(List<String> codes) {
+    /** What the rules say of releasing the brand's own items among these by their final check. */
+    Ruling judgeRelease(List<String> codes) {
         OrganisationId self = unitOfWork.user().organisation();
         List<BrandShare> own =
                 resolver.withoutUnits(self, resolver.translated(self, new Selection.Codes(codes))).shares().stream()
                         .filter(BrandShare::own)
                         .toList();
-        return rules.firstRefusals(self, Movement.of(Movement.Procedure.ASSEMBLY, Act.RELEASE, Optional.empty(), own));
+        return rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, Act.RELEASE, Optional.empty(), own));
     }
 
     /** @param lot its id on the chain */

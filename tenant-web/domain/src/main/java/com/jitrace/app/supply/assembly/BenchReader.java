@@ -144,10 +144,8 @@ class BenchReader {
         IssuedBatch batch = part.batch();
         ItemState state = model.state(session, batch.ref(), part.index());
         boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();
-        boolean recalled = !model.recalls(session, batch.productId(), batch.ref(), part.index(), state)
-                .isEmpty();
         return new AssemblySnapshot.Piece(
-                part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held, recalled);
+                part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held);
     }
 
     List<CountedLots.Balance> balances() {

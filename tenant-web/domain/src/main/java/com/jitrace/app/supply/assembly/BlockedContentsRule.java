@@ -23,7 +23,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Nobody sells or builds in an item that contains a part which its brand has held or recalled. */
+/** Nobody sells an item that contains a part which its brand has held or recalled. */
 @ApplicationScoped
 class BlockedContentsRule implements MovementRule {
     private final Databases databases;
@@ -52,17 +52,6 @@ class BlockedContentsRule implements MovementRule {
                                                 NamedGoods.items(items.batch(), index, index),
                                                 "")
                                         .refusal())))
-                .toList();
-    }
-
-    /** For the comparison at a bench, which comes before any movement. Only a part's holder learns what is wrong in it. */
-    List<Refusal> refusals(List<AssemblySnapshot.Piece> parts) {
-        return parts.stream()
-                .filter(AssemblySnapshot.Piece::held)
-                .filter(part -> blocked(part.brand(), new BatchItems(part.ref(), Ranges.of(part.index(), part.index())))
-                        .findAny()
-                        .isPresent())
-                .map(part -> new Refusal(part.code(), "assembly.blocked-inside"))
                 .toList();
     }
 

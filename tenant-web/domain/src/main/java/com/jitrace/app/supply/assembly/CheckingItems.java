@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -46,17 +47,17 @@ public class CheckingItems {
         this.clock = clock;
     }
 
-    /** Releases all these items or none; returns the reasons for a refusal. */
-    public List<Refusal> release(List<String> codes, String words) {
+    /** Releases all these items or none; they are released if the result has no refusal. */
+    public Ruling release(List<String> codes, String words) {
         if (codes.isEmpty() || codes.size() > AssemblingItems.CODES_MAX) {
-            return List.of(new Refusal("", "assembly.check-items"));
+            return Ruling.of(List.of(new Refusal("", "assembly.check-items")));
         }
         if (words.length() > BenchStep.WORDS_CHARACTERS_MAX) {
-            return List.of(new Refusal("", "receiving.words"));
+            return Ruling.of(List.of(new Refusal("", "receiving.words")));
         }
         SignedIn who = user.required();
         AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
-        List<Refusal> ofRules = movements.againstRelease(codes);
+        Ruling ofRules = movements.judgeRelease(codes);
         return databases.of(who.organisation(), session -> {
             List<Refusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
@@ -64,13 +65,13 @@ public class CheckingItems {
                                     .flatMap(item ->
                                             fault(session, item).map(code -> new Refusal(item.code(), code)).stream()))
                     .toList();
-            if (refusals.isEmpty() && ofRules.isEmpty()) {
+            if (refusals.isEmpty() && ofRules.refusals().isEmpty()) {
                 bench.parts()
                         .forEach(item -> new BenchStep(
                                         BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis())
                                 .keep(session, item));
             }
-            return refusals.isEmpty() ? ofRules : refusals;
+            return refusals.isEmpty() ? ofRules : Ruling.of(refusals);
         });
     }
 

@@ -14,28 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** What the database of their brand says about the age and the earlier use of the parts on a bench, in the caller's transaction. */
+/** What the database of their brand says about the earlier use of the parts on a bench, in the caller's transaction. */
 record PartHistory(Session session, AssemblySnapshot bench) {
-    /** A best-before day stops nothing. */
-    List<Refusal> expired(LocalDate today) {
-        return Stream.concat(
-                        bench.parts().stream()
-                                .filter(AssemblySnapshot.Piece::held)
-                                .flatMap(part ->
-                                        expired(part.code(), part.state().lot(), today)),
-                        bench.counted().stream()
-                                .filter(some -> some.there() > 0)
-                                .flatMap(some -> expired(some.lot(), some.lot(), today)))
-                .toList();
-    }
-
-    private Stream<Refusal> expired(String subject, String lot, LocalDate today) {
-        return Stream.ofNullable(lot.isEmpty() ? null : session.find(ProductionLot.class, lot))
-                .map(ProductionLot::days)
-                .filter(days -> days.isExpiredOn(today))
-                .map(days -> new Refusal(subject, "assembly.expired").withArguments(LotDays.text(days.expires())));
-    }
-
     /** As they are printed. */
     List<String> used() {
         return bench.parts().stream()

@@ -46,9 +46,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         REMAINS
     }
 
-    Optional<Refusal> obstacle(Session session, ReadModel model) {
+    Optional<Refusal> obstacle(Session session, ReadModel model, long now) {
         ItemState spare = model.state(session, newPart.ref(), newPart.index());
-        Run spareRun = new Run(newPart.index(), newPart.index(), spare);
         if (new Genealogy(session)
                 .inside(oldPart.ref(), new Run.Span(oldPart.index(), oldPart.index()), item.ref(), item.index())
                 .isEmpty()) {
@@ -57,17 +56,10 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                 || !spare.custodian().equals(holder)
                 || !spare.addressee().isEmpty()) {
             return refusal(newPart, "assembly.not-here");
-        } else if (!recalls(session, model, newPart).isEmpty()) {
-            return refusal(newPart, "assembly.recalled");
-        } else if (!new BlockedParts(session, model)
-                        .held(newPart.ref(), spareRun)
-                        .isEmpty()
-                || !new BlockedContents(session, model)
-                        .among(newPart.ref(), spareRun.span())
-                        .isEmpty()) {
-            return refusal(newPart, "assembly.on-hold");
         }
-        return fits(session) ? Optional.empty() : refusal(newPart, "repair.other-part");
+        return new PartRefusals(new BlockedParts(session, model), now, "")
+                .of(newPart, spare)
+                .or(() -> fits(session) ? Optional.empty() : refusal(newPart, "repair.other-part"));
     }
 
     /** The same part number, or one of the present bill if that no longer has the old one. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -29,7 +31,7 @@ public class SwappingParts {
 
     public sealed interface Outcome {}
 
-    public record Swapped(long submission, PartSwap.RecallAfterSwap recall) implements Outcome {}
+    public record Swapped(long submission, PartSwap.RecallAfterSwap recall, List<PackFinding> findings) implements Outcome {}
 
     public record NotSwapped(List<Refusal> refusals) implements Outcome {
         public NotSwapped(String subject, String code) {
@@ -71,7 +73,7 @@ public class SwappingParts {
         List<BrandShare> shares = Stream.of(swap.item(), swap.newPart())
                 .map(one -> new BrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
-        List<Refusal> ofRules = rules.firstRefusals(
+        Ruling ruling = rules.judge(
                 brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, session -> {
             if (outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX).stream()
@@ -80,7 +82,7 @@ public class SwappingParts {
                 return new NotSwapped("", "repair.pending");
             }
             List<Refusal> refusals =
-                    swap.obstacle(session, model).or(() -> ofGate).map(List::of).orElse(ofRules);
+                    swap.obstacle(session, model, unitOfWork.now()).or(() -> ofGate).map(List::of).orElse(ruling.refusals());
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }
@@ -93,7 +95,8 @@ public class SwappingParts {
                             Act.ASSEMBLE.written(),
                             unitOfWork.user(),
                             swap.statements(party.id(), recall, Details.none().withAt(unitOfWork.now()))),
-                    recall);
+                    recall,
+                    ruling.findings());
             alongside.accept(session, swapped);
             return swapped;
         });

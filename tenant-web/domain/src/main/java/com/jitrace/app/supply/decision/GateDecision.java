@@ -64,6 +64,9 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
         if (known.warnings().held()) {
             reasons.add(Reason.ON_HOLD);
         }
+        if (known.warnings().expired().isPresent()) {
+            reasons.add(Reason.AGAINST_RULE);
+        }
         reasons.addAll(known.warnings().lasting());
         return reasons;
     }

@@ -37,7 +37,7 @@ public enum Reason {
     SPECIFICATION_DIFFERS(Decision.REJECT, true),
     /** A measured value is outside its tolerance. */
     OUT_OF_TOLERANCE(Decision.QUARANTINE, true),
-    /** A rule for movements refuses its receipt; the decision's words are the rule's text. */
+    /** Its lot has expired, or a rule for movements refuses its receipt; the decision's words are the rule's text. */
     AGAINST_RULE(Decision.QUARANTINE, false),
     /** The clerk put it aside. */
     PUT_ASIDE(Decision.QUARANTINE, false),

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.decision;
 
+import java.util.Optional;
+import java.time.LocalDate;
 import java.util.List;
 
 /** What is known of the scanned thing at the moment of the decision. */
@@ -32,7 +34,7 @@ public sealed interface ScanFacts {
                     where,
                     authorisedThen,
                     authorisedNow,
-                    new Warnings(warnings.recalled(), warnings.held(), lasting));
+                    new Warnings(warnings.recalled(), warnings.held(), warnings.expired(), lasting));
         }
     }
 
@@ -58,9 +60,9 @@ public sealed interface ScanFacts {
     }
 
     /** Reasons not to use the part. */
-    record Warnings(boolean recalled, boolean held, List<Reason> lasting) {
+    record Warnings(boolean recalled, boolean held, Optional<LocalDate> expired, List<Reason> lasting) {
         public Warnings(boolean recalled, boolean held) {
-            this(recalled, held, List.of());
+            this(recalled, held, Optional.empty(), List.of());
         }
     }
 }

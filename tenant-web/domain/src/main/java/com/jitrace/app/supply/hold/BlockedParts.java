@@ -1,5 +1,10 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.lot.ProductionLot;
+import java.util.Optional;
+import com.jitrace.app.goods.lot.LotDays;
+import java.time.LocalDate;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -12,15 +17,37 @@ import java.util.Map;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Finds the items of runs that are held or recalled, in the caller's transaction. */
+/** Finds the items of runs that are held, recalled or expired, in the caller's transaction. */
 public final class BlockedParts {
     private final Session session;
+    private final ReadModel model;
+    private final Map<String, LotDays> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
     public BlockedParts(Session session, ReadModel model) {
         this.session = session;
+        this.model = model;
         this.recalls = model.recallsInForce(session);
+    }
+
+    /**
+     * What speaks against using these items.
+     *
+     * @param region where it is today, or "" for each item's last place
+     */
+    public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
+        return new PartObstacles(this, new BlockedContents(session, model, this).inside(ref, items), product, ref, now, region);
+    }
+
+    /** The last day of a lot, if that has passed in the region. */
+    public Optional<LocalDate> expiry(String lot, long now, String region) {
+        if (lot.isEmpty()) {
+            return Optional.empty();
+        }
+        LotDays days = lotDays.computeIfAbsent(
+                lot, id -> Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::days).orElse(LotDays.NONE));
+        return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
     }
 
     /** False when no run of the batch needs to be read. */
@@ -64,7 +91,7 @@ public final class BlockedParts {
     }
 
     /** For pieces without codes. */
-    boolean isHeld(String lot) {
+    public boolean isHeld(String lot) {
         return holds("").stream().anyMatch(hold -> hold.target().equals(lot));
     }
 

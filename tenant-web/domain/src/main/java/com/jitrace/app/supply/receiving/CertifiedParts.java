@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import java.util.Set;
+import com.jitrace.app.supply.hold.PartObstacles;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.PartItem;
@@ -73,7 +75,7 @@ final class CertifiedParts {
     private final class Batch {
         private final String ref;
         private final String product;
-        private final BlockedContents.Found contents;
+        private final PartObstacles obstacles;
         private final boolean approved;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, Making> makings = new HashMap<>();
@@ -84,7 +86,7 @@ final class CertifiedParts {
             this.ref = ref;
             this.product = product;
             this.approved = !Allotments.isFromWithdrawnSource(session, ref);
-            this.contents = new BlockedContents(session, model, blocked).inside(ref, span);
+            this.obstacles = blocked.obstacles(product, ref, span, now, "");
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
             Sql.of(
                             "SELECT first_index, last_index, author, act, region, block_time FROM rm_event WHERE ref = ? AND act IN ('commission', 'release')"
@@ -125,8 +127,6 @@ final class CertifiedParts {
             ItemState state = run.state();
             List<String> units = new Units(session)
                     .around(state.unit()).stream().map(PackedUnit::id).toList();
-            BitSet recalled = blocked.recalled(product, ref, run);
-            BitSet held = blocked.held(ref, run);
             String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
             return IntStream.rangeClosed(run.first(), run.last())
                     .mapToObj(index -> new KnownPart(
@@ -137,12 +137,17 @@ final class CertifiedParts {
                             facts(
                                     index,
                                     state,
-                                    new ScanFacts.Warnings(
-                                            recalled.get(index - run.first())
-                                                    || contents.recalled().get(index),
-                                            held.get(index - run.first())
-                                                    || contents.held().get(index))),
+                                    warnings(run, index)),
                             PartStanding.UNSEEN.and(findings.getOrDefault(index, List.of()))));
+        }
+
+        private ScanFacts.Warnings warnings(Run run, int index) {
+            Set<PartObstacles.Obstacle> found = obstacles.of(run, index);
+            return new ScanFacts.Warnings(
+                    found.contains(PartObstacles.Obstacle.RECALLED) || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
+                    found.contains(PartObstacles.Obstacle.HELD) || found.contains(PartObstacles.Obstacle.HELD_INSIDE),
+                    obstacles.expiry(run.state()),
+                    List.of());
         }
 
         private ScanFacts.Known facts(int index, ItemState state, ScanFacts.Warnings warnings) {

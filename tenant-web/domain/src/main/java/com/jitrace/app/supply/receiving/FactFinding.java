@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -54,11 +55,14 @@ class FactFinding {
         return rules.anyAppliesTo(Movement.Procedure.GATE, act);
     }
 
-    /** What the rules for movements have against it. Call it outside transactions. */
+    /** What the rules for movements say of it. Call it outside transactions. */
+    Ruling judge(OrganisationId self, GateMovement movement) {
+        return organisations.ownParty(self).map(brand -> rules.judge(self, movement.by(brand))).orElse(Ruling.of(List.of()));
+    }
+
+    /** Only their first refusal. */
     Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
-        return organisations.ownParty(self).stream()
-                .flatMap(brand -> rules.firstRefusals(self, movement.by(brand)).stream())
-                .findFirst();
+        return judge(self, movement).refusals().stream().findFirst();
     }
 
     /** One part as it stands now; empty when the chain does not have it. */

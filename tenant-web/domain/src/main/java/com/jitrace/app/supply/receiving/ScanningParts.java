@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -54,11 +57,12 @@ public class ScanningParts {
      * @param toMeasure how many parts of a unit must still be measured
      * @param again whether the same scan was sent before and this is its first decision
      * @param product the names of the scanned part numbers, or ""
+     * @param ruleTexts why a rule stops the part, or else the warnings and notes of the rules about an accepted one
      */
-    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again, String product)
+    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again, String product, List<Translated> ruleTexts)
             implements Answer {
         private Decided naming(String names) {
-            return new Decided(scan, findings, toMeasure, again, names);
+            return new Decided(scan, findings, toMeasure, again, names, ruleTexts);
         }
     }
 
@@ -108,11 +112,11 @@ public class ScanningParts {
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
             Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
-            Optional<Refusal> refusal = seen.receipt().flatMap(receipt -> finding.refusal(who.organisation(), receipt));
+            Ruling ofRules = seen.receipt().map(receipt -> finding.judge(who.organisation(), receipt)).orElse(Ruling.of(List.of()));
             answers.add(unitOfWork.inDatabaseOf(
                     who.organisation(),
                     session -> DecisionLog.hold(session, gate)
-                            .map(held -> one(session, held, asked, seen, refusal))
+                            .map(held -> one(session, held, asked, seen, ofRules))
                             .orElseGet(NoGate::new)));
         }
         return answers;
@@ -197,16 +201,16 @@ public class ScanningParts {
                                 .texts(session));
     }
 
-    private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen, Optional<Refusal> refusal) {
+    private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
         Optional<GateScan> earlier = session.createQuery(
                         "from GateScan s where s.gateId = :gate and s.clientId = :id", GateScan.class)
                 .setParameter("gate", gate.id())
                 .setParameter("id", asked.clientId())
                 .uniqueResultOptional();
         if (earlier.isPresent()) {
-            return new Decided(earlier.get(), List.of(), 0, true, seen.product());
+            return new Decided(earlier.get(), List.of(), 0, true, seen.product(), List.of());
         }
-        return judge(session, gate, asked, seen, refusal);
+        return judge(session, gate, asked, seen, ofRules);
     }
 
     private static PartItem item(IssuedItem found) {
@@ -222,24 +226,24 @@ public class ScanningParts {
                 : new ScanFacts.Unknown();
     }
 
-    private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Optional<Refusal> refusal) {
+    private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
         GateMemory memory = new GateMemory(session);
         ScanRules rules =
-                new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), refusal.isPresent());
+                new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), !ofRules.refusals().isEmpty());
         if (seen.unit().isPresent()) {
             KnownUnit unit = seen.unit().get().completed(memory, seen.height());
-            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), refusal)
+            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), ofRules)
                     .naming(seen.product());
         }
         if (seen.part().isEmpty()) {
             GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
                     .after(asked.scan().offline());
-            return store(session, gate, asked, Optional.empty(), ScanRules.Ruling.only(unknown), refusal);
+            return store(session, gate, asked, Optional.empty(), ScanRules.Ruling.only(unknown), ofRules);
         }
         KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
-            Decided decided = store(session, gate, asked, Optional.of(part.item()), rules.of(part), refusal);
+            Decided decided = store(session, gate, asked, Optional.of(part.item()), rules.of(part), ofRules);
             repeatedCodes.note(session, gate, decided.scan(), part);
             return decided.naming(seen.product());
         }
@@ -255,17 +259,23 @@ public class ScanningParts {
             Asked asked,
             Optional<GateArrival> arrival,
             ScanRules.Ruling ruling,
-            Optional<Refusal> refusal) {
-        String words = refusal.filter(one -> ruling.decision().reasons().contains(Reason.AGAINST_RULE))
-                .map(ScanningParts::words)
-                .orElse("");
+            Ruling ofRules) {
+        Optional<Refusal> refusal = ruling.parts().stream()
+                .flatMap(part -> part.facts().warnings().expired().stream())
+                .map(day -> new Refusal("", "assembly.expired").withArguments(day.toString()))
+                .findFirst()
+                .or(() -> ofRules.refusals().stream().findFirst())
+                .filter(one -> ruling.decision().reasons().contains(Reason.AGAINST_RULE));
+        String words = refusal.map(ScanningParts::words).orElse("");
         GateScan scan = register.enter(
                 session,
                 gate,
                 asked.self().brandParty(),
                 asked.who(),
                 new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), words, ""));
-        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false, "");
+        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false, "", ruling.decision().isAccepted()
+                ? ofRules.findings().stream().map(PackFinding::text).toList()
+                : refusal.map(one -> Translated.by(language -> one.sentence(Texts.in(language)))).stream().toList());
     }
 
     /** The text becomes part of the decision's document, which has one language. */

@@ -91,9 +91,8 @@ class AsBuiltTest {
                 .isEqualTo("assembly.scrapped");
         assertThat(cause(piece("P", WHEEL, HERE.withStatus(ItemState.ISSUED)))).isEqualTo("assembly.not-commissioned");
         assertThat(cause(piece("P", WHEEL, ItemState.UNTOLD))).isEqualTo("assembly.not-here");
-        assertThat(cause(piece("P", WHEEL, HERE, MAKER, false, false))).isEqualTo("assembly.not-here");
-        assertThat(cause(piece("P", WHEEL, HERE, MAKER, true, true))).isEqualTo("assembly.recalled");
-        assertThat(cause(piece("P", WHEEL, HERE, OTHER, true, false))).isEqualTo("assembly.foreign");
+        assertThat(cause(piece("P", WHEEL, HERE, MAKER, false))).isEqualTo("assembly.not-here");
+        assertThat(cause(piece("P", WHEEL, HERE, OTHER, true))).isEqualTo("assembly.foreign");
         assertThat(cause(piece("P", CAR, HERE))).isEqualTo("assembly.not-on-bill");
         assertThat(cause(piece("P", SCREW, HERE))).isEqualTo("assembly.not-by-code");
         assertThat(cause(item)).isEqualTo("assembly.itself");
@@ -106,7 +105,7 @@ class AsBuiltTest {
         assertThat(codes()).contains("assembly.item-not-commissioned");
         item = piece("CAR", CAR, HERE.withUnit("2".repeat(32)));
         assertThat(codes()).contains("assembly.item-packed");
-        item = piece("CAR", CAR, HERE, MAKER, false, false);
+        item = piece("CAR", CAR, HERE, MAKER, false);
         assertThat(codes()).contains("assembly.item-not-here");
         item = piece("CAR", CAR, HERE);
         bill = new Bill(CAR, 0, List.of());
@@ -143,11 +142,11 @@ class AsBuiltTest {
     }
 
     private static AssemblySnapshot.Piece piece(String code, String product, ItemState state) {
-        return piece(code, product, state, MAKER, true, false);
+        return piece(code, product, state, MAKER, true);
     }
 
     private static AssemblySnapshot.Piece piece(
-            String code, String product, ItemState state, OrganisationId brand, boolean held, boolean recalled) {
-        return new AssemblySnapshot.Piece(code, "7F3KQ", 1, product, brand, state, held, recalled);
+            String code, String product, ItemState state, OrganisationId brand, boolean held) {
+        return new AssemblySnapshot.Piece(code, "7F3KQ", 1, product, brand, state, held);
     }
 }

@@ -55,6 +55,7 @@ public final class ManualTopics {
             case "captures" -> "integrate/epcis.md";
             case "connections" -> "integrate/webhooks.md";
             case "routes", "route", "orders" -> "integrate/connectors.md";
+            case "rules" -> "customise/own-rules.md";
             case "packs", "findings", "steps", "platform" -> "customise/industry-packs.md";
             case "restore" -> "operate/backup.md#what-a-brand-has-to-do";
             case "mail" -> "operate/mail.md#who-gets-what";

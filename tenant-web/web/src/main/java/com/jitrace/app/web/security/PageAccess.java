@@ -82,6 +82,7 @@ public final class PageAccess {
             Map.entry("/console/customer.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/legal.xhtml", Set.of(Role.OPERATOR)),
             Map.entry("/console/packs.xhtml", BRAND),
+            Map.entry("/console/rules.xhtml", BRAND),
             Map.entry("/console/findings.xhtml", BRAND),
             Map.entry(
                     "/console/steps.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.care;
 
+import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.supply.assembly.SwappingParts;
 import com.jitrace.app.web.console.layout.Here;
@@ -18,9 +19,11 @@ public class ReplacementForm {
     private final ReplacingParts replacing;
     private final Here here;
     private final Shell shell;
+    private final MovementOutcome outcome;
 
     @Inject
-    ReplacementForm(ReplacingParts replacing, Here here, Shell shell) {
+    ReplacementForm(ReplacingParts replacing, Here here, Shell shell, MovementOutcome outcome) {
+        this.outcome = outcome;
         this.replacing = replacing;
         this.here = here;
         this.shell = shell;
@@ -28,8 +31,10 @@ public class ReplacementForm {
 
     public @Nullable String replace() {
         return switch (replacing.replace(here.text("code"), oldPart, newPart)) {
-            case SwappingParts.Swapped swapped ->
-                shell.go("service?code=" + here.encoded(here.text("code")), "repair.done." + swapped.recall());
+            case SwappingParts.Swapped swapped -> {
+                outcome.warnOf(swapped.findings());
+                yield shell.go("service?code=" + here.encoded(here.text("code")), "repair.done." + swapped.recall());
+            }
             case SwappingParts.NotSwapped not ->
                 shell.refuse(not.refusals().getFirst().sentence(shell.text()));
         };

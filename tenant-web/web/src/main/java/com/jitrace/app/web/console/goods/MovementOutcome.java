@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
+import com.jitrace.app.extension.PackFinding;
+import java.util.List;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -45,9 +47,7 @@ public class MovementOutcome {
                     items,
                     waiting.leftOut().size() > REFUSALS_SHOWN_MAX ? names + " …" : names);
         } else if (recorded instanceof Recorded.Waiting waiting) {
-            warnings.keep(waiting.findings().stream()
-                    .map(finding -> finding.text().in(shell.text().language()))
-                    .toList());
+            warnOf(waiting.findings());
             return shell.go(
                     page,
                     "goods.recorded." + act,
@@ -79,6 +79,11 @@ public class MovementOutcome {
         String other = blocked.why().namesParty() ? phrases.party(blocked.other()) : blocked.other();
         return refusal.sentence(
                 shell.text(), name(blocked.goods()), blocked.goods().count(), other);
+    }
+
+    /** Shows them on the next page. */
+    public void warnOf(List<PackFinding> findings) {
+        warnings.keep(findings.stream().map(finding -> finding.text().in(shell.text().language())).toList());
     }
 
     /** The validators' finding about the goods, as a sentence. */

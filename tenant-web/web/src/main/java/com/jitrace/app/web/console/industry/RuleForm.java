@@ -32,7 +32,7 @@ import com.jitrace.spi.packfile.Condition;
 @Named
 @RequestScoped
 public class RuleForm {
-    private static final int SPARE_ROWS = 3;
+    private static final int SPARE_ROWS = 4;
 
     /** A row as it is typed. */
     public record RowInput(int number, String fact, String operator, String value) {}

@@ -158,6 +158,11 @@ public class RulePartForm {
                 .toList();
     }
 
+    /** Of the step that the address names. */
+    public boolean hasLimits() {
+        return page.file().step(here.text("id")).filter(StepDefinition::hasLimits).isPresent();
+    }
+
     public List<Option> endingSteps() {
         return Stream.of(ENDING_STEPS.stream(), page.steps().stream().map(StepDefinition::id), values("ended-by").stream())
                 .flatMap(names -> names)

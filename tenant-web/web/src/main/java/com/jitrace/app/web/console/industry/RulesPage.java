@@ -110,6 +110,16 @@ public class RulesPage {
                 .toList();
     }
 
+    public List<String> examples(RuleRow rule) {
+        return Stream.ofNullable(rule.result())
+                .flatMap(result -> result.examples().stream())
+                .map(example -> shell.say(
+                        "own-rules.example",
+                        shell.items(example.goods()),
+                        example.step().isEmpty() ? shell.say("own-rules.in-stock") : wording().point(example.step())))
+                .toList();
+    }
+
     /** The rules in force that the draft lacks. */
     public List<String> removedRules() {
         return overview().published().rules().stream()

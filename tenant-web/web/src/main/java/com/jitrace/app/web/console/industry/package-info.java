@@ -1,5 +1,5 @@
 /**
- * Console pages for a brand's industry packs, their findings and reports, and its own fields.
+ * Console pages for a brand's industry packs, their findings and reports, and its own fields, steps and rules.
  *
  * <p>form → <b>industry</b> → use case
  */

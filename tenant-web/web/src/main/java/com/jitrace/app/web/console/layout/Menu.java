@@ -34,6 +34,7 @@ final class Menu {
             "domain",
             "legal",
             "packs",
+            "rules",
             "thresholds",
             "gates",
             "connections",
@@ -66,6 +67,7 @@ final class Menu {
             Map.entry("disputes", Feature.DISPUTES),
             Map.entry("quality", Feature.QUALITY_NOTICES),
             Map.entry("packs", Feature.PACKS),
+            Map.entry("rules", Feature.PACKS),
             Map.entry("thresholds", Feature.THRESHOLDS),
             Map.entry("routes", Feature.ROUTES));
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
@@ -32,10 +33,12 @@ public class FinalCheckForm {
     /** Records the final check of built items. */
     public @Nullable String release() {
         List<String> codes = Selection.Codes.of(checked).typed();
-        List<Refusal> refusals = checking.release(codes, words);
-        return refusals.isEmpty()
-                ? shell.go("assemble", "assembly.checked")
-                : outcome.tell("assemble", "release", new Recorded.NotRecorded(refusals));
+        Ruling ruling = checking.release(codes, words);
+        if (!ruling.refusals().isEmpty()) {
+            return outcome.tell("assemble", "release", new Recorded.NotRecorded(ruling.refusals()));
+        }
+        outcome.warnOf(ruling.findings());
+        return shell.go("assemble", "assembly.checked");
     }
 
     public String getChecked() {

@@ -143,7 +143,7 @@ public class ReceivePage {
                 scanning.scan(getGate(), List.of(ScanRequest.of(seen))).get(0);
         code = "";
         if (judged instanceof ScanningParts.Decided done) {
-            answer = answer(done.scan(), done.findings(), done.product());
+            answer = answer(done);
         } else if (judged instanceof ScanningParts.MeasurementsAsked asked) {
             answer = new Answer(
                     "MEASURE",
@@ -164,22 +164,31 @@ public class ReceivePage {
         return product.isEmpty() ? printed : product + " · " + printed;
     }
 
-    private Answer answer(GateScan scan, List<Finding> findings, String product) {
+    private Answer answer(ScanningParts.Decided decided) {
+        GateScan scan = decided.scan();
         return new Answer(
                 scan.decision().name(),
                 sign(scan.decision()),
                 word(scan),
-                Stream.concat(sentences(scan).stream(), findings.stream().map(one -> one.in(shell.text())))
+                Stream.of(
+                                decided.ruleTexts().isEmpty() ? sentences(scan).stream() : ofReasons(scan).stream(),
+                                decided.ruleTexts().stream().map(text -> text.in(shell.text().language())),
+                                decided.findings().stream().map(one -> one.in(shell.text())))
+                        .flatMap(some -> some)
                         .toList(),
-                title(product, scan.seen()));
+                title(decided.product(), scan.seen()));
     }
 
     /** The reasons as sentences; for a unit also its number of parts, and those that must not come in. The script has the same logic. */
     private List<String> sentences(GateScan scan) {
-        List<String> all = scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
+        List<String> all = ofReasons(scan);
         return scan.reasons().contains(Reason.AGAINST_RULE)
                 ? Stream.concat(all.stream(), Stream.of(scan.words())).toList()
                 : all;
+    }
+
+    private List<String> ofReasons(GateScan scan) {
+        return scan.unit().map(unit -> sentences(scan, unit)).orElseGet(() -> reasons(scan.reasons()));
     }
 
     private List<String> sentences(GateScan scan, PartUnit unit) {

@@ -1,5 +1,11 @@
 package com.jitrace.app.web.rest.assembly;
 
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.web.rest.FindingAnswer;
+import jakarta.ws.rs.BeanParam;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.goods.movement.Ruling;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -35,6 +41,8 @@ public class FinalChecksResource {
             @Schema(description = "A remark of up to 300 characters")
             Optional<String> words) {}
 
+    public record FinalCheckFindings(List<FindingAnswer> findings) {}
+
     @Inject
     private CheckingItems checking;
 
@@ -45,10 +53,17 @@ public class FinalChecksResource {
             summary = "Record the final check of built items",
             description = "For all of them or none. Only then can they be shipped or sold.")
     @APIResponse(responseCode = "204", description = "The items may leave")
-    public Response check(FinalCheckRequest request) {
-        List<Answers.Fault> faults = checking
-                .release(request.codes(), request.words().orElse(""))
-                .stream()
+    @APIResponse(
+            responseCode = "200",
+            description = "The items may leave, but one of the brand's own rules warns",
+            content = @Content(schema = @Schema(implementation = FinalCheckFindings.class)))
+    public Response check(FinalCheckRequest request, @BeanParam AnswerLanguage language) {
+        Ruling ruling = checking.release(request.codes(), request.words().orElse(""));
+        // a program that was written before own rules expects 204 whatever a pack finds
+        if (ruling.refusals().isEmpty() && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(OwnRules.PACK))) {
+            return Response.ok(new FinalCheckFindings(ruling.findings().stream().map(finding -> FindingAnswer.of(finding, language.chosen())).toList())).build();
+        }
+        List<Answers.Fault> faults = ruling.refusals().stream()
                 .map(refusal -> new Answers.Fault(
                         refusal.subject(), refusal.publicCode(), refusal.sentence(Texts.in(Language.ENGLISH))))
                 .toList();

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.care;
 
+import java.util.List;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.WorkshopSaleService;
@@ -57,7 +60,9 @@ public class ServiceEntriesResource {
 
     public record PartReplaced(
             @Schema(description = "What becomes of the item's recall")
-            PartSwap.RecallAfterSwap recall) {}
+            PartSwap.RecallAfterSwap recall,
+
+            Optional<List<FindingAnswer>> findings) {}
 
     @Inject
     private ReplacingParts replacing;
@@ -112,7 +117,7 @@ public class ServiceEntriesResource {
     public Response replace(PartReplacement request) {
         return switch (replacing.replace(request.code(), request.oldPart(), request.newPart())) {
             case SwappingParts.Swapped swapped ->
-                Response.ok(new PartReplaced(swapped.recall())).build();
+                Response.ok(new PartReplaced(swapped.recall(), Answers.unlessEmpty(swapped.findings().stream().map(finding -> FindingAnswer.of(finding, Language.ENGLISH)).toList()))).build();
             case SwappingParts.NotSwapped not -> Answers.recorded(new Recorded.NotRecorded(not.refusals()));
         };
     }

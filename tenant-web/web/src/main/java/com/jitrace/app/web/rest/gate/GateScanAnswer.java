@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
@@ -65,6 +67,9 @@ public record GateScanAnswer(
         @Schema(description = "The person's name") Optional<String> by,
         Optional<List<GateDeviation>> deviations,
 
+        @Schema(description = "Why a rule stops it, or the warnings and notes of rules about an accepted one")
+        Optional<List<String>> ruleTexts,
+
         @Schema(description = "How many parts of the unit must still be measured")
         Optional<Long> toMeasure,
 
@@ -112,7 +117,7 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord) {
+    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
@@ -136,6 +141,7 @@ public record GateScanAnswer(
                 Optional.of(scan.decidedAt()),
                 Optional.of(scan.decidedByName()),
                 Optional.of(GateDeviation.of(decided.findings())),
+                Answers.unlessEmpty(decided.ruleTexts().stream().map(text -> text.in(language)).toList()),
                 Optional.of(decided.toMeasure()),
                 Optional.of(scan.reasons().contains(Reason.MISTYPED) && LabelText.suggestsOtherKeyboard(scan.seen())),
                 Optional.of(decided.again()),
@@ -154,6 +160,7 @@ public record GateScanAnswer(
                 Optional.of(asked.specification().characteristics().stream()
                         .map(WantedMeasurement::of)
                         .toList()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

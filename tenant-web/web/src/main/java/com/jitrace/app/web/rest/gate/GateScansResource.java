@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.text.Language;
+import jakarta.ws.rs.BeanParam;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -50,14 +53,14 @@ public class GateScansResource {
             operationId = "scanAtGate",
             summary = "Judge scanned parts",
             description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
-    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request) {
+    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
         return new GateScansAnswer(
-                scanning.scan(gate, request.all()).stream().map(this::answer).toList());
+                scanning.scan(gate, request.all()).stream().map(answer -> answer(answer, language.chosen())).toList());
     }
 
-    private GateScanAnswer answer(ScanningParts.Answer answer) {
+    private GateScanAnswer answer(ScanningParts.Answer answer, Language language) {
         return switch (answer) {
-            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()));
+            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()), language);
             case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
             case ScanningParts.NoGate none -> throw Requests.notFound();
         };

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.industry;
 
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -92,7 +94,7 @@ public class RulesResource {
     @GET
     @Path("versions/{version}")
     @Operation(operationId = "exportRuleSet", summary = "Download a version as a pack file; 0 is the draft")
-    EXPORT
+    @APIResponse(responseCode = "200", description = "The pack file", content = @Content(mediaType = "application/json"))
     public Response export(@PathParam("version") int version) {
         return Response.ok(ruleSets.export(version).orElseThrow(NotFoundException::new).getBytes(StandardCharsets.UTF_8)).build();
     }

@@ -47,6 +47,7 @@ final class Probes {
             Map.entry("/api/v1/signing-requests/{id}", OWN_KEY),
             Map.entry("/api/v1/signing-requests/{id}/signature", OWN_KEY),
             Map.entry("/api/v1/thresholds", "names nothing"),
+            Map.entry("/api/v1/rules/versions/{version}", "numbered from 1 in each brand's own database"),
             Map.entry("/api/v1/campaigns", "CampaignsIT tries it as another brand"),
             Map.entry("/api/v1/campaigns/{id}", "CampaignsIT tries it as another brand"),
             Map.entry("/api/v1/campaigns/{id}/vouchers", "CampaignsIT tries it as another brand"),

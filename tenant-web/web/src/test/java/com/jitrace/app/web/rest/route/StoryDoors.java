@@ -91,6 +91,9 @@ final class StoryDoors implements AutoCloseable {
 
     /** A file has one code for all rules of packs, and the pack's own words. */
     private static String rule(String fault) {
+        if (fault.contains("No passed pressure test")) {
+            return "x.untested";
+        }
         return fault.contains("failed its inspection")
                 ? "bike.failed"
                 : fault.contains("Alligator") ? "luxury.no-export-permit" : fault;

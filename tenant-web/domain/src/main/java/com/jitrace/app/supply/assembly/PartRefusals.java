@@ -1,0 +1,69 @@
+package com.jitrace.app.supply.assembly;
+
+import java.util.stream.Stream;
+import java.util.Set;
+import com.jitrace.app.supply.hold.PartObstacles;
+import java.util.Optional;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.LinkedHashMap;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.goods.code.IssuedItem;
+import java.util.stream.Collectors;
+import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import java.util.ArrayList;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.outcome.Refusal;
+import java.util.IntSummaryStatistics;
+
+/** Words what {@link BlockedParts} has against the parts of a bench or a workshop. */
+record PartRefusals(BlockedParts blocked, long now, String region) {
+    /** Only a part's holder learns what is wrong with it. */
+    List<Refusal> of(AssemblySnapshot bench) {
+        List<Refusal> refusals = new ArrayList<>();
+        bench.parts().stream()
+                .filter(part -> part.held() && part.state().status().equals(ItemState.RELEASED))
+                .collect(Collectors.groupingBy(AssemblySnapshot.Piece::ref, LinkedHashMap::new, Collectors.toList()))
+                .forEach((ref, parts) -> {
+                    IntSummaryStatistics indexes = parts.stream().mapToInt(AssemblySnapshot.Piece::index).summaryStatistics();
+                    PartObstacles obstacles = blocked.obstacles(
+                            parts.getFirst().productId(), ref, new Run.Span(indexes.getMin(), indexes.getMax()), now, region);
+                    parts.forEach(part -> refusals.addAll(
+                            of(obstacles, part.code(), new Run(part.index(), part.index(), part.state()), "assembly.blocked-inside")));
+                });
+        for (AssemblySnapshot.Counted some : bench.counted()) {
+            if (blocked.isHeld(some.lot())) {
+                refusals.add(new Refusal(some.lot(), "assembly.on-hold"));
+            }
+            blocked.expiry(some.lot(), now, region).filter(day -> some.there() > 0).ifPresent(day -> refusals.add(expired(some.lot(), day)));
+        }
+        return refusals;
+    }
+
+    /** The gravest one. A workshop's code for blocked contents is that of a hold. */
+    Optional<Refusal> of(IssuedItem spare, ItemState state) {
+        Run run = new Run(spare.index(), spare.index(), state);
+        return of(blocked.obstacles(spare.productId(), spare.ref(), run.span(), now, region), spare.code().value(), run, "assembly.on-hold")
+                .stream()
+                .findFirst();
+    }
+
+    private static List<Refusal> of(PartObstacles obstacles, String code, Run part, String ofContents) {
+        Set<PartObstacles.Obstacle> found = obstacles.of(part, part.first());
+        return found.stream()
+                .flatMap(obstacle -> switch (obstacle) {
+                    case RECALLED -> Stream.of(new Refusal(code, "assembly.recalled"));
+                    case HELD -> Stream.of(new Refusal(code, "assembly.on-hold"));
+                    case RECALLED_INSIDE, HELD_INSIDE ->
+                        found.contains(PartObstacles.Obstacle.RECALLED) ? Stream.empty() : Stream.of(new Refusal(code, ofContents));
+                    case EXPIRED -> obstacles.expiry(part.state()).map(day -> expired(code, day)).stream();
+                })
+                .distinct()
+                .toList();
+    }
+
+    private static Refusal expired(String subject, LocalDate day) {
+        return new Refusal(subject, "assembly.expired").withArguments(day.toString());
+    }
+}
