@@ -172,7 +172,7 @@ class OwnRulesIT {
                 "rules":[{"id":"untested","at":["ship"],"effect":"note","text":"Keep it dry."}]}""");
         Batch pumps = pumps("24", 2);
         Batch tins = rival.released(rival.product("Tea"), 2);
-        TestPartner both = new TestPartner(rival, TestOrganisation.JOIN);
+        TestPartner both = new TestPartner(rival, TestOrganisation.partner(APPLICATION, "Both", BRAND.organisation, rival.organisation));
         both.authorise(TestPartner.scope("receive", "observe"));
 
         assertThat(rival.admin.record("shipments", tins.items(0, 0).and("to", both.party)).toString()).contains("Keep it dry.");
