@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.IndustryPack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,7 +53,9 @@ public class InstalledPacks {
 
     /** The pack's fields, steps and simple rules for a brand to copy; empty if it has none or fails. */
     public Optional<PackFile> template(String id) {
-        return find(id).flatMap(pack -> call(pack, "template", DESCRIBED_WITHIN, IndustryPack::template)).flatMap(template -> template);
+        return find(id)
+                .flatMap(pack -> call(pack, "template", DESCRIBED_WITHIN, code -> code.template().map(PackFileReader::readTrusted)))
+                .flatMap(template -> template);
     }
 
     /** The only way to a pack's code; empty when it fails. */

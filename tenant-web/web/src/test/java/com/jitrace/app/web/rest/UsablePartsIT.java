@@ -63,9 +63,10 @@ class UsablePartsIT {
 
     private void stockBenchAndWorkshop() {
         IntStream.rangeClosed(0, fitted).forEach(index -> maker.supplier.record(
-                "partrecords", supply.record(index, "S" + index).and("lot", index < fitted ? CASES.get(index / 3) : "first")));
+                "partrecords", supply.record(index, "S" + index)));
         workshop.authorise(TestPartner.scope("receive"));
         brand.admin.post("workshops", Body.of("party", workshop.party).and("appointed", true));
+        CASES.forEach(name -> brand.admin.record("lots/assignments", partsOf(name).and("lot", name)));
         maker.delivers(parts.items(0, fitted));
         IntStream.rangeClosed(0, fitted)
                 .filter(index -> index % 3 > 0 || index == fitted)
