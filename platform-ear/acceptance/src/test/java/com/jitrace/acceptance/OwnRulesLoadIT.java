@@ -1,5 +1,6 @@
 package com.jitrace.acceptance;
 
+import com.jitrace.launcher.process.Deadline;
 import com.jitrace.acceptance.load.Tills;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;

@@ -41,6 +41,16 @@ class OperatorJourneyIT {
     }
 
     @Test
+    @Tag("deep-app")
+    void aPumpMakerMakesItsOwnRulesInAnEmptyInstallation() throws IOException {
+        try (PublicSite empty = PublicSite.open("pumps");
+                Browser browser = empty.browser(site.playwright());
+                OwnRulesWalk walk = new OwnRulesWalk(empty, browser, "Rhein Pumps")) {
+            walk.aPumpMakerMakesThreeRules();
+        }
+    }
+
+    @Test
     void theProxyOfTheManualWorksOnAnyPort(@TempDir Path folder) throws IOException {
         ProxyWalk.theHostArrivesWithItsPort(folder);
     }

@@ -32,11 +32,16 @@ public record PackCursor(Session session) {
     }
 
     /** The first pack begins with the next step: it has nothing to say about those from before its time. */
-    public void follow(PackFile own) {
+    void followChoices(PackFile own) {
+        follow(own, new EventRows(session).lastLeaf());
+    }
+
+    /** The same for a new version of the own rules, which begins after its note. */
+    public void follow(PackFile own, long leafIndex) {
         if (!own.rules().isEmpty() || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
-                            new EventRows(session).lastLeaf(),
+                            leafIndex,
                             Integer.MAX_VALUE)
                     .execute(session);
         } else {

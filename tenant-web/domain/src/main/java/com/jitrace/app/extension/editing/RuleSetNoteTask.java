@@ -47,7 +47,7 @@ public class RuleSetNoteTask implements Chore {
                 }
                 notes.leafIndex(session, version.outboxId()).ifPresent(leafIndex -> {
                     ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
-                    new PackCursor(session).follow(file);
+                    new PackCursor(session).follow(file, leafIndex);
                 });
             });
             return true;

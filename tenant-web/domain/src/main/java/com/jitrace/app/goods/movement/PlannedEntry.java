@@ -82,7 +82,7 @@ record PlannedEntry(
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
         List<PlannedEntry> entries = new ArrayList<>();
         for (List<PlannedStep> atOnce :
-                StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay)).values()) {
+                StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents)).values()) {
             PlannedStep first = atOnce.getFirst();
             List<BrandShare> shares = atOnce.stream()
                     .flatMap(one -> one.moved.stream()

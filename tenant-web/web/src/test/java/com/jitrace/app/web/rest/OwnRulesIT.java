@@ -137,7 +137,8 @@ class OwnRulesIT {
         APPLICATION.settleAndPublish();
         ADMIN.record("sales", sale(pumps, 0));
 
-        Body box = Body.codes(ADMIN.record("packings", pumps.items(1, 2)).getString("sscc"));
+        Body box = Body.codes("040123450000009507");
+        ADMIN.record("packings", pumps.items(1, 2).and("sscc", "040123450000009507"));
         ADMIN.post("steps", test(box, "2")).expect(202);
         assertThat(ADMIN.post("shipments", box.and("to", DEALER.party)).faults()).containsOnly("x.untested");
     }
