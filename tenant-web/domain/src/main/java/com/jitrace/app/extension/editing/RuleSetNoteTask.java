@@ -16,10 +16,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 public class RuleSetNoteTask implements Chore {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
-    private final RuleSetNotes notes;
+    private final RuleSetNoteRepository notes;
 
     @Inject
-    RuleSetNoteTask(Databases databases, RuleSetRepository ruleSets, RuleSetNotes notes) {
+    RuleSetNoteTask(Databases databases, RuleSetRepository ruleSets, RuleSetNoteRepository notes) {
         this.databases = databases;
         this.ruleSets = ruleSets;
         this.notes = notes;
@@ -39,13 +39,13 @@ public class RuleSetNoteTask implements Chore {
             boolean hasDraft = !ruleSets.lockDraft().content().isEmpty();
             ruleSets.pending().ifPresent(version -> {
                 PackFile file = ruleSets.file(version.number()).orElseThrow().file();
-                if (notes.isRefused(session, version.outboxId())) {
+                if (notes.isRefused(version.outboxId())) {
                     ruleSets.settle(version.number(), RuleSetVersion.VersionState.REFUSED, 0);
                     if (!hasDraft) {
                         ruleSets.storeDraft(Optional.of(file));
                     }
                 }
-                notes.leafIndex(session, version.outboxId()).ifPresent(leafIndex -> {
+                notes.leafIndex(version.outboxId()).ifPresent(leafIndex -> {
                     ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
                     new PackCursor(session).follow(file, leafIndex);
                 });

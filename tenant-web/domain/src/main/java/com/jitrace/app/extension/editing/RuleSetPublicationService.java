@@ -1,5 +1,6 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
@@ -27,10 +28,12 @@ public class RuleSetPublicationService {
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
     private final Jobs jobs;
-    private final RuleSetNotes notes;
+    private final Organisations organisations;
+    private final RuleSetNoteRepository notes;
 
     @Inject
-    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, Jobs jobs, RuleSetNotes notes) {
+    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, Jobs jobs, RuleSetNoteRepository notes, Organisations organisations) {
+        this.organisations = organisations;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
         this.jobs = jobs;
@@ -47,8 +50,8 @@ public class RuleSetPublicationService {
     /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
     public ListOutcome publish() {
         SignedIn who = unitOfWork.user();
-        String party = notes.partyOf(who.organisation());
-        return unitOfWork.inOwnDatabase(session -> {
+        String party = organisations.brandParty(who.organisation());
+        return unitOfWork.inTransaction(() -> {
             RuleSetRepository.StoredDraft stored = ruleSets.lockDraft();
             if (stored.content().isEmpty()) {
                 return ListOutcome.NotStored.of("", "own-rules.no-draft");
@@ -66,7 +69,7 @@ public class RuleSetPublicationService {
             } else if (stored.dryRun().isEmpty() && needsDryRun(draft, inForce)) {
                 return ListOutcome.NotStored.of("", "own-rules.try-first");
             } else {
-                RuleSetNotes.Sent note = notes.send(session, who, party, number, stored.content());
+                RuleSetNoteRepository.Sent note = notes.send(who, party, number, stored.content());
                 ruleSets.add(
                         new RuleSetVersion(number, RuleSetVersion.VersionState.PENDING, note.commitment(), note.outboxId(), 0, who.accountId(), unitOfWork.now()),
                         stored.content());

@@ -89,7 +89,7 @@ class UsablePartsIT {
     }
 
     private void lot(String label, Body values) {
-        brand.admin.post("lots", values.and("gtin", parts.gtin()).and("lot", label)).expect(200);
+        brand.admin.post("lots", values.and("product", parts.product()).and("lot", label)).expect(200);
     }
 
     private String answers(String name) {

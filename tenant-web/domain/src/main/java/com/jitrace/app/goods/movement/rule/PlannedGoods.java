@@ -46,7 +46,7 @@ class PlannedGoods {
     private final Organisations organisations;
     private final SelectionResolver resolver;
     private final ItemContexts contexts;
-    private final PendingSteps pending;
+    private final PendingStepQueries pending;
     private final Clock clock;
 
     @Inject
@@ -55,7 +55,7 @@ class PlannedGoods {
             Organisations organisations,
             SelectionResolver resolver,
             ItemContexts contexts,
-            PendingSteps pending,
+            PendingStepQueries pending,
             Clock clock) {
         this.pending = pending;
         this.databases = databases;

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.industry;
 
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.jitrace.app.text.Texts;
@@ -40,6 +42,8 @@ import jakarta.ws.rs.NotFoundException;
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class RulesResource {
+    private static final String PACK_FILE = "A pack file, as the manual's page on own steps and rules describes it";
+
     public record RuleSetAnswer(
             @Schema(description = "The newest first") List<RuleSetVersionAnswer> versions,
             boolean hasDraft,
@@ -94,7 +98,7 @@ public class RulesResource {
     @GET
     @Path("versions/{version}")
     @Operation(operationId = "exportRuleSet", summary = "Download a version as a pack file; 0 is the draft")
-    @APIResponse(responseCode = "200", description = "The pack file", content = @Content(mediaType = "application/json"))
+    @APIResponse(responseCode = "200", description = "The pack file", content = @Content(mediaType = "application/json", schema = @Schema(type = SchemaType.OBJECT, description = PACK_FILE)))
     public Response export(@PathParam("version") int version) {
         return Response.ok(ruleSets.export(version).orElseThrow(NotFoundException::new).getBytes(StandardCharsets.UTF_8)).build();
     }
@@ -105,7 +109,7 @@ public class RulesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "importRuleSet", summary = "Replace the draft by a pack file")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response importFile(InputStream file) throws IOException {
+    public Response importFile(@RequestBody(content = @Content(mediaType = "application/json", schema = @Schema(type = SchemaType.STRING, format = "binary", description = PACK_FILE))) InputStream file) throws IOException {
         return ListAnswer.of(drafts.importFile(file.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
     }
 

@@ -18,20 +18,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.gateway.Outcome;
 
-/** Commits to a version on the chain (docs/spec/documents.md), and finds the place of its note in the log. */
+/** The notes that commit to versions (docs/spec/documents.md), in the outbox of the open database. */
 @ApplicationScoped
-class RuleSetNotes {
+class RuleSetNoteRepository {
     record Sent(String commitment, long outboxId) {}
 
-    private final Organisations organisations;
+    private final Session session;
     private final ChainRules rules;
     private final Commitments commitments;
     private final Outbox outbox;
     private final ChainGateway chain;
 
     @Inject
-    RuleSetNotes(Organisations organisations, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
-        this.organisations = organisations;
+    RuleSetNoteRepository(Session session, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
+        this.session = session;
         this.rules = rules;
         this.commitments = commitments;
         this.outbox = outbox;
@@ -42,12 +42,7 @@ class RuleSetNotes {
         return rules.haveNotes();
     }
 
-    /** Call it outside transactions. */
-    String partyOf(OrganisationId brand) {
-        return organisations.brandParty(brand);
-    }
-
-    Sent send(Session session, SignedIn who, String party, int version, String content) {
+    Sent send(SignedIn who, String party, int version, String content) {
         String commitment = commitments.createCommitment(
                 session,
                 CanonicalJson.EMPTY
@@ -56,12 +51,12 @@ class RuleSetNotes {
         return new Sent(commitment, outbox.add(session, who.organisation(), party, "rules", who, List.of(new Note(commitment))));
     }
 
-    boolean isRefused(Session session, long outboxId) {
+    boolean isRefused(long outboxId) {
         return outbox.refused(session, outboxId).isPresent();
     }
 
     /** Empty until it is final. */
-    Optional<Long> leafIndex(Session session, long outboxId) {
+    Optional<Long> leafIndex(long outboxId) {
         // entries follow their batch's own leaf
         return outbox.certified(session, outboxId)
                 .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch

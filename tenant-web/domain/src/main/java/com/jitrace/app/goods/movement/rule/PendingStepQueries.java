@@ -32,7 +32,7 @@ import com.jitrace.app.sync.document.Opening;
 
 /** Finds the organisation's steps that are not final yet, so that a brand's own rules know of a test that failed a moment ago. */
 @ApplicationScoped
-class PendingSteps {
+class PendingStepQueries {
     private static final List<String> SUBJECTS = Stream.of(Act.OBSERVE, Act.ASSEMBLE, Act.DISASSEMBLE).map(Act::written).toList();
 
     private final Databases databases;
@@ -41,7 +41,7 @@ class PendingSteps {
     private final Projector projector;
 
     @Inject
-    PendingSteps(Databases databases, Outbox outbox, ExpectedGoodsReader expected, Projector projector) {
+    PendingStepQueries(Databases databases, Outbox outbox, ExpectedGoodsReader expected, Projector projector) {
         this.databases = databases;
         this.outbox = outbox;
         this.expected = expected;
