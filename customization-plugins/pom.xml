@@ -36,7 +36,7 @@
             <artifactId>maven-jar-plugin</artifactId>
             <configuration><archive><manifestEntries>
               <JiTrace-Pack-Id>${pack.id}</JiTrace-Pack-Id>
-              <JiTrace-Spi-Version>2</JiTrace-Spi-Version>
+              <JiTrace-Spi-Version>3</JiTrace-Spi-Version>
             </manifestEntries></archive></configuration>
           </plugin>
         </plugins>

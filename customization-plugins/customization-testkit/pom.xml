@@ -9,6 +9,8 @@
     <dependency><groupId>com.jitrace</groupId><artifactId>customization-spi</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>compile</scope></dependency>
+    <!-- reads pack files in tests; a server brings its own JSON-P -->
+    <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId></dependency>
   </dependencies>
   <build>
     <finalName>customization-testkit</finalName>

@@ -8,7 +8,7 @@
   <properties>
     <!-- Begins with SpiVersion.CURRENT. Maven never loads a version twice, so a release that changes the interface or the kit raises it,
          and lists the former one in src/files.xml. -->
-    <sdk.version>2.1.0</sdk.version>
+    <sdk.version>3.0.0</sdk.version>
   </properties>
   <dependencies>
     <!-- only to be built before; found on disk -->

@@ -12,6 +12,7 @@
   <filterset id="versions">
     <filter token="jspecify.version" value="${jspecify.version}"/>
     <filter token="junit.version" value="${junit.version}"/>
+    <filter token="parsson.version" value="${parsson.version}"/>
     <filter token="assertj.version" value="${assertj.version}"/>
   </filterset>
 
@@ -54,6 +55,7 @@
     <publish-sdk sdk="${sdk.version}"/>
     <!-- the interface only grows, so packs that name a released version build against today's classes -->
     <publish-sdk sdk="2.0.0"/>
+    <publish-sdk sdk="2.1.0"/>
     <jar destfile="${files}/sign-packs.jar" basedir="target/${classes}" includes="**/*.class" modificationtime="${time}">
       <manifest><attribute name="Main-Class" value="com.jitrace.sdk.SignPacks"/></manifest>
       <metainf file="${root}/LICENSE"/>

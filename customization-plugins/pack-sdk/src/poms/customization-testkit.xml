@@ -24,5 +24,11 @@
       <artifactId>assertj-core</artifactId>
       <version>@assertj.version@</version>
     </dependency>
+    <dependency>
+      <!-- reads pack files in tests; a server brings its own JSON-P -->
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <version>@parsson.version@</version>
+    </dependency>
   </dependencies>
 </project>

@@ -64,7 +64,7 @@
           <archive>
             <manifestEntries>
               <JiTrace-Pack-Id>sample</JiTrace-Pack-Id>
-              <JiTrace-Spi-Version>2</JiTrace-Spi-Version>
+              <JiTrace-Spi-Version>3</JiTrace-Spi-Version>
             </manifestEntries>
           </archive>
         </configuration>

@@ -147,6 +147,14 @@ public interface IndustryPack {
         return List.of();
     }
 
+    /**
+     * The JSON of a pack file that a brand can copy into its own rules and change; {@code PackFileReader} reads it. It has no settings and no text
+     * patterns, and its rules fire only for products with a value in one of its fields. A {@code JarPack} makes it from its own file.
+     */
+    default Optional<String> template() {
+        return Optional.empty();
+    }
+
     /** The digital product passport that the industry's products can have. */
     default Optional<PassportType> passport() {
         return Optional.empty();

@@ -5,7 +5,7 @@ package com.jitrace.spi;
  * {@link #CURRENT}, and refuses any other before it loads a class. The number increases whenever a pack can use something new.
  */
 public final class SpiVersion {
-    public static final int CURRENT = 2;
+    public static final int CURRENT = 3;
 
     /** The first version whose packs still run. */
     public static final int OLDEST = 1;

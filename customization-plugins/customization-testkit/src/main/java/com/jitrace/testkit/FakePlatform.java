@@ -1,5 +1,7 @@
 package com.jitrace.testkit;
 
+import java.util.HashSet;
+import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Act;
@@ -53,6 +55,8 @@ public final class FakePlatform {
     private final List<ProcessStep> steps = new ArrayList<>();
     private final List<Finding> notifications = new ArrayList<>();
     private final Set<ItemContext.Flag> flags = EnumSet.noneOf(ItemContext.Flag.class);
+    private final Set<String> files = new HashSet<>();
+    private Set<String> markets = Set.of();
     private AnswerText reader;
     private ItemContext.Product product = new ItemContext.Product(GTIN, "Product", Values.NONE);
     private Optional<ItemContext.Lot> lot = Optional.empty();
@@ -146,6 +150,18 @@ public final class FakePlatform {
         return this;
     }
 
+    /** The countries in the addressee's authorisations, such as "US"; at first none, as for a worldwide one. */
+    public FakePlatform markets(String... countries) {
+        markets = Set.of(countries);
+        return this;
+    }
+
+    /** The brand holds a file of this kind for the item, its lot or its heat. */
+    public FakePlatform file(String kind) {
+        files.add(kind);
+        return this;
+    }
+
     /** The place of the following steps, such as "DE-BY" and "Munich"; at first none. */
     public FakePlatform in(String region, String city) {
         this.region = region;
@@ -166,6 +182,16 @@ public final class FakePlatform {
     /** What the rules say about a step, which is not recorded: each finding as its severity, a blank and its text. */
     public List<String> check(String step, Map<String, String> values) {
         return reader.findings(findings(step(step, values)));
+    }
+
+    /** What the rules say when a receiving gate scans the item, in the form of {@link #check}. */
+    public List<String> checkAtGate() {
+        return reader.findings(findings(step(Act.RECEIVE.id(), Map.of()), Circumstances.Checkpoint.GATE));
+    }
+
+    /** What the rules say at the last check of a built item, in the form of {@link #check}. */
+    public List<String> finalCheck() {
+        return reader.findings(findings(step(Act.RELEASE.id(), Map.of()), Circumstances.Checkpoint.FINAL_CHECK));
     }
 
     public FakePlatform record(String step) {
@@ -205,7 +231,7 @@ public final class FakePlatform {
 
     /** The reasons beside the verdict, in the form of {@link #check}. */
     public List<String> reasons() {
-        return reader.findings(calls.findings(() -> pack.verdictReasons(item())));
+        return reader.findings(calls.findings(() -> pack.verdictReasons(item(), new Circumstances(Circumstances.Checkpoint.NONE, Set.of(), files))));
     }
 
     /** The consumer's page as lines: "# Title", "Label: value", "cell | cell". */
@@ -245,7 +271,19 @@ public final class FakePlatform {
     }
 
     private List<Finding> findings(ProcessStep step) {
-        return calls.findings(() -> pack.checkStep(withoutNames(step), item()));
+        return findings(step, Circumstances.Checkpoint.NONE);
+    }
+
+    private List<Finding> findings(ProcessStep step, Circumstances.Checkpoint checkpoint) {
+        Circumstances circumstances = new Circumstances(checkpoint, marketsOf(step), files);
+        return calls.findings(() -> pack.checkStep(withoutNames(step), item(), circumstances));
+    }
+
+    private Set<String> marketsOf(ProcessStep step) {
+        if (step.is(Act.SHIP)) {
+            return markets;
+        }
+        return step.is(Act.SELL) && !step.country().isEmpty() ? Set.of(step.country()) : Set.of();
     }
 
     private ItemContext context(List<ProcessStep> history) {

@@ -1,5 +1,9 @@
 package com.jitrace.testkit;
 
+import com.jitrace.spi.packfile.PackFileValidator;
+import com.jitrace.spi.packfile.PackFileReader;
+import java.util.Set;
+import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Act;
@@ -120,6 +124,12 @@ public abstract class IndustryPackContract extends ProductContract {
         }
     }
 
+    @Test
+    void aBrandCanCopyTheTemplate() {
+        pack().template().map(PackFileReader::readTrusted).ifPresent(file ->
+                assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND)).as("faults of the template").isEmpty());
+    }
+
     /** Even required values can be absent: goods may be older than the pack, or than its present version. */
     @Test
     void absentValuesBreakNothing() {
@@ -154,9 +164,11 @@ public abstract class IndustryPackContract extends ProductContract {
                 before.settings(),
                 before.now(),
                 before.today());
-        calls.findings(() -> pack.checkStep(step, before));
+        for (Circumstances.Checkpoint checkpoint : Circumstances.Checkpoint.values()) {
+            calls.findings(() -> pack.checkStep(step, before, new Circumstances(checkpoint, Set.of(), Set.of())));
+        }
         calls.findings(() -> pack.reactTo(step, after));
-        calls.findings(() -> pack.verdictReasons(after));
+        calls.findings(() -> pack.verdictReasons(after, Circumstances.NONE));
         calls.sections(() -> pack.consumerSections(after));
         pack.reports()
                 .forEach(report -> calls.rows(

@@ -1,5 +1,7 @@
 package com.jitrace.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.spi.Example;
@@ -87,6 +89,40 @@ class IndustryPackContractTest extends IndustryPackContract {
             }
         };
         assertThatThrownBy(this::eachExampleIsValidAndNoRuleStopsIt).hasMessageContaining(message);
+    }
+
+    @Test
+    void aPackLearnsWhoAsksAndTheMarketsAndFiles() {
+        FakePlatform platform = new FakePlatform(new Tea() {
+                    @Override
+                    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances asked) {
+                        return List.of(Finding.note("said", step.name() + " " + asked.checkpoint() + " " + asked.markets() + asked.files()));
+                    }
+
+                    @Override
+                    public List<Finding> verdictReasons(ItemContext item, Circumstances asked) {
+                        return List.of(Finding.note("said", asked.files()));
+                    }
+                })
+                .markets("US")
+                .in("DE-BY", "Munich");
+        assertThat(platform.check("ship")).containsExactly("NOTE ship NONE [US][]");
+        assertThat(platform.check("sell")).containsExactly("NOTE sell NONE [DE][]");
+        assertThat(platform.finalCheck()).containsExactly("NOTE release FINAL_CHECK [][]");
+        assertThat(platform.file("lab").checkAtGate()).containsExactly("NOTE receive GATE [][lab]");
+        assertThat(platform.reasons()).containsExactly("NOTE [lab]");
+    }
+
+    @Test
+    void aTemplateWithASettingFails() {
+        pack = new Tea() {
+            @Override
+            public Optional<String> template() {
+                return Optional.of("""
+                        {"format": 1, "fields": [{"id": "strict", "of": "setting", "type": "yes-no", "label": "Strict"}]}""");
+            }
+        };
+        assertThatThrownBy(this::aBrandCanCopyTheTemplate).hasMessageContaining("ONLY_IN_JARS");
     }
 
     @Test

@@ -1,11 +1,12 @@
 package com.jitrace.pack.battery;
 
+import com.jitrace.spi.packfile.BundledFile;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
 
-/** The attributes of products, lots, steps and settings, and the kinds of values that they share with the passport. */
+/** The attributes and business steps of pack.json that the Java code names, and the kinds of values in the passport. */
 final class BatteryFields {
     static final String EV = "EVBattery";
     static final String LMT = "LMTBattery";
@@ -23,34 +24,27 @@ final class BatteryFields {
     static final Unit YEAR = new Unit("ANN", "a");
     static final Unit MINUTE = new Unit("MIN", "min");
 
-    static final ProductAttribute CATEGORY = ProductAttribute.required(
-            "category",
-            "field.category",
-            ValueType.Choice.of(EV, LMT, INDUSTRIAL, STATIONARY, "SLIBattery", "PortableBattery"));
-    static final ProductAttribute CHEMISTRY = of("chemistry", ValueType.Text.upTo(60));
-    static final ProductAttribute CAPACITY = number("capacity").in(AMPERE_HOUR);
-    static final ProductAttribute ENERGY = number("energy").in(KILOWATT_HOUR);
-    static final ProductAttribute RECHARGEABLE = of("rechargeable", new ValueType.YesNo());
-    static final ProductAttribute CADMIUM = of("cadmium", new ValueType.YesNo());
-    static final ProductAttribute LEAD = of("lead", new ValueType.YesNo());
-    static final ProductAttribute EU_MARKET = of("eu-market", new ValueType.YesNo());
-    static final ProductAttribute CELL_LOT = of("cell-lot", ValueType.Text.upTo(60));
+    static final BundledFile FILE = BundledFile.beside(BatteryFields.class);
+
+    static final ProductAttribute CATEGORY = FILE.attribute("category");
+    static final ProductAttribute CHEMISTRY = FILE.attribute("chemistry");
+    static final ProductAttribute CAPACITY = FILE.attribute("capacity");
+    static final ProductAttribute ENERGY = FILE.attribute("energy");
+    static final ProductAttribute RECHARGEABLE = FILE.attribute("rechargeable");
+    static final ProductAttribute CADMIUM = FILE.attribute("cadmium");
+    static final ProductAttribute LEAD = FILE.attribute("lead");
+    static final ProductAttribute EU_MARKET = FILE.attribute("eu-market");
+    static final ProductAttribute RESULT = FILE.attribute("result");
+    static final ProductAttribute SUCCESSOR = FILE.attribute("successor");
+    static final ProductAttribute STRICT = FILE.attribute("strict");
     static final ProductAttribute STATUS =
             of("status", ValueType.Choice.of("Original", "Repurposed", "Reused", "Remanufactured", "Waste"));
-    static final ProductAttribute RESULT =
-            ProductAttribute.required("result", "field.result", ValueType.Choice.of("sound", "damaged"));
-    static final ProductAttribute SUCCESSOR = link("successor");
-    static final ProductAttribute STRICT = of("strict", new ValueType.YesNo());
 
     // Steps carry no measured values: everybody reads an item's steps, and its state of health is not public.
-    static final BusinessStep INSPECT =
-            BusinessStep.of("inspect", "step.inspect", RESULT).alsoAfterSale();
-    static final BusinessStep REPURPOSE =
-            BusinessStep.of("repurpose", "step.repurpose", SUCCESSOR).alsoAfterSale();
-    static final BusinessStep COLLECT =
-            BusinessStep.of("collect", "step.collect").alsoAfterSale();
-    static final BusinessStep RECYCLE =
-            BusinessStep.of("recycle", "step.recycle").alsoAfterSale();
+    static final BusinessStep INSPECT = FILE.step("inspect");
+    static final BusinessStep REPURPOSE = FILE.step("repurpose");
+    static final BusinessStep COLLECT = FILE.step("collect");
+    static final BusinessStep RECYCLE = FILE.step("recycle");
 
     private BatteryFields() {}
 

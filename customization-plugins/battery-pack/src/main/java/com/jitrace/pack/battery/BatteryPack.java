@@ -1,27 +1,23 @@
 package com.jitrace.pack.battery;
 
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.battery.BatteryFields.CADMIUM;
 import static com.jitrace.pack.battery.BatteryFields.CAPACITY;
 import static com.jitrace.pack.battery.BatteryFields.CATEGORY;
-import static com.jitrace.pack.battery.BatteryFields.CELL_LOT;
 import static com.jitrace.pack.battery.BatteryFields.CHEMISTRY;
 import static com.jitrace.pack.battery.BatteryFields.COLLECT;
 import static com.jitrace.pack.battery.BatteryFields.ENERGY;
-import static com.jitrace.pack.battery.BatteryFields.EU_MARKET;
-import static com.jitrace.pack.battery.BatteryFields.INSPECT;
 import static com.jitrace.pack.battery.BatteryFields.LEAD;
 import static com.jitrace.pack.battery.BatteryFields.RECHARGEABLE;
 import static com.jitrace.pack.battery.BatteryFields.RECYCLE;
 import static com.jitrace.pack.battery.BatteryFields.REPURPOSE;
-import static com.jitrace.pack.battery.BatteryFields.STRICT;
 import static com.jitrace.pack.battery.BatteryFields.SUCCESSOR;
 
 import com.jitrace.spi.Act;
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.DocumentValue;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.PassportType;
@@ -29,7 +25,6 @@ import com.jitrace.spi.PassportView;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -45,7 +40,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The pack for batteries; docs/customise/packs/battery.md names its sources. */
-public class BatteryPack implements IndustryPack {
+public class BatteryPack extends JarPack {
     private static final List<String> COLUMNS = Stream.of(
                     "day",
                     "step",
@@ -62,6 +57,10 @@ public class BatteryPack implements IndustryPack {
             .map(name -> "column." + name)
             .toList();
     private static final Set<String> REPORTED_STEPS = Set.of(REPURPOSE.id(), COLLECT.id(), RECYCLE.id());
+
+    public BatteryPack() {
+        super(BatteryFields.FILE);
+    }
 
     @Override
     public String id() {
@@ -84,30 +83,10 @@ public class BatteryPack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return List.of(CATEGORY, CHEMISTRY, CAPACITY, ENERGY, RECHARGEABLE, CADMIUM, LEAD, EU_MARKET);
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return PassportDuty.isIndustrial(new Values(values)) && !values.containsKey(ENERGY.id())
                 ? List.of(Problem.of(ENERGY.id(), "problem.energy"))
                 : List.of();
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return List.of(CELL_LOT);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return List.of(STRICT);
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(INSPECT, REPURPOSE, COLLECT, RECYCLE);
     }
 
     @Override
@@ -121,8 +100,8 @@ public class BatteryPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return step.is(Act.RELEASE) ? new PassportDuty(item).atRelease() : new BatteryLife(item).check(step);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        return joined(super.checkStep(step, item, circumstances), step.is(Act.RELEASE) ? new PassportDuty(item).atRelease() : new BatteryLife(item).check(step));
     }
 
     @Override
@@ -131,12 +110,8 @@ public class BatteryPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        List<Finding> reasons = new ArrayList<>(new BatteryLife(item).reasons());
-        if (new PassportDuty(item).isUnmet()) {
-            reasons.add(Finding.warn("reason.incomplete"));
-        }
-        return reasons;
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return joined(super.verdictReasons(item, circumstances), new PassportDuty(item).isUnmet() ? List.of(Finding.warn("reason.incomplete")) : List.of());
     }
 
     @Override

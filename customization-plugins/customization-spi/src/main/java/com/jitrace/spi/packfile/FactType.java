@@ -41,6 +41,11 @@ public enum FactType {
         return operator.needsOrder() ? this == NUMBER || this == DAY : this != PRESENCE || !operator.needsOperand();
     }
 
+    /** Whether a fact of this type can be compared with one of the other. A text can also hold a typed country or region. */
+    public boolean comparesWith(FactType other) {
+        return this == other || (this == TEXT && (other == COUNTRY || other == REGION));
+    }
+
     /** Whether the text has the form of such a value. */
     boolean isValue(String text) {
         return switch (this) {

@@ -104,7 +104,7 @@ final class FactValues {
         return switch (key) {
             case "" -> text(one.name());
             case Facts.PASSED -> one.values().byId().containsKey(key) ? value(one.values(), key) : truth(passes(one));
-            case "back" -> truth(goesBack(one));
+            case "back" -> truth(goesBack(one, item));
             case "market" -> one.is(Act.SELL) ? text(one.country()) : List.copyOf(circumstances.markets());
             case "country" -> text(one.country());
             case "region" -> text(one.region());
@@ -146,7 +146,7 @@ final class FactValues {
     }
 
     /** A return, or a shipment to a party that had the goods before the sender first got them, or to the brand. */
-    private boolean goesBack(ProcessStep one) {
+    static boolean goesBack(ProcessStep one, ItemContext item) {
         return one.is(Act.RETURN)
                 || one.to()
                         .filter(to -> to.isBrand()

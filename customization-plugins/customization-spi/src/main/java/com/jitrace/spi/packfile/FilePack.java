@@ -1,5 +1,9 @@
 package com.jitrace.spi.packfile;
 
+import com.jitrace.spi.ValueType;
+import java.math.RoundingMode;
+import java.util.stream.Collectors;
+import java.math.BigDecimal;
 import java.util.stream.Stream;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ProcessStep;
@@ -20,13 +24,27 @@ import com.jitrace.spi.Act;
 
 /** The pack that a sound {@link PackFile} describes. It runs no code of the file's author, so its time is bounded. */
 public final class FilePack implements IndustryPack {
+    private static final String ARGUMENT = "\\{[0-9]}";
+    private static final ProductAttribute ANY_YES_NO = ProductAttribute.optional("truth", "truth", new ValueType.YesNo());
+
     private final String id;
     private final String version;
     private final PackFile file;
     private final Facts facts;
+    private final boolean textsAreKeys;
     private final Map<String, List<RuleDefinition>> rulesAt = new HashMap<>();
 
     public FilePack(String id, String version, PackFile file) {
+        this(id, version, file, false);
+    }
+
+    /** For a {@link BundledFile}. */
+    static FilePack withBundleKeys(PackFile file) {
+        return new FilePack("", "", file, true);
+    }
+
+    private FilePack(String id, String version, PackFile file, boolean textsAreKeys) {
+        this.textsAreKeys = textsAreKeys;
         this.id = id;
         this.version = version;
         this.file = file;
@@ -96,16 +114,20 @@ public final class FilePack implements IndustryPack {
     }
 
     public ProductAttribute attribute(FieldDefinition field) {
-        return field.attribute(id + ".field." + field.id());
+        return field.attribute(key(field.label(), "field." + field.id()));
     }
 
     private String labelKey(StepDefinition step) {
-        return id + ".step." + step.id();
+        return key(step.label(), "step." + step.id());
     }
 
     /** The code of its findings, and the key of its text. */
     public String code(RuleDefinition rule) {
-        return id + "." + rule.id();
+        return key(rule.text(), rule.id());
+    }
+
+    private String key(LocalizedText text, String name) {
+        return textsAreKeys ? text.in(Locale.ROOT) : id + "." + name;
     }
 
     /** Its texts by their keys, for {@link PackTexts#of(String, Map, Locale)}. */
@@ -129,7 +151,14 @@ public final class FilePack implements IndustryPack {
 
     /** For {@link java.text.MessageFormat}: only <code>{0}</code> to <code>{9}</code> keep a meaning. */
     private static String asPattern(String text) {
-        return text.replace("'", "''").replaceAll("(?:\\{(?![0-9]})|(?<!\\{[0-9])}|(?<=[{}])'')+", "'$0'");
+        return Stream.of(text.splitWithDelimiters(ARGUMENT, -1))
+                .map(part -> part.matches(ARGUMENT) ? part : quoted(part))
+                .collect(Collectors.joining());
+    }
+
+    private static String quoted(String words) {
+        String doubled = words.replace("'", "''");
+        return words.contains("{") || words.contains("}") ? "'" + doubled + "'" : doubled;
     }
 
     /** Whether a rule names this step, {@link RuleDefinition#GATE}, {@link RuleDefinition#FINAL_CHECK} or {@link RuleDefinition#VERDICT}. */
@@ -185,8 +214,15 @@ public final class FilePack implements IndustryPack {
             return new Phrase.Plain(String.join(", ", all));
         }
         String value = all.getFirst();
-        return fact.field()
-                .<Phrase>map(field -> new Phrase.Value(attribute(field), value))
-                .orElseGet(() -> fact.type() == FactType.DAY ? new Phrase.Day(LocalDate.parse(value)) : new Phrase.Plain(value));
+        if (fact.field().isPresent()) {
+            return new Phrase.Value(attribute(fact.field().get()), value);
+        }
+        return switch (fact.type()) {
+            case DAY -> new Phrase.Day(LocalDate.parse(value));
+            case YES_NO -> new Phrase.Value(ANY_YES_NO, value);
+            // the platform's numbers are days, of which a sentence needs no fractions
+            case NUMBER -> Phrase.of(new BigDecimal(value).setScale(0, RoundingMode.DOWN));
+            case TEXT, CHOICE, COUNTRY, REGION, GTIN, PRESENCE -> new Phrase.Plain(value);
+        };
     }
 }

@@ -1,5 +1,9 @@
 package com.jitrace.spi.packfile;
 
+import java.util.Map;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonConfig;
 import java.io.StringReader;
 import java.util.stream.Stream;
 import java.util.List;
@@ -15,6 +19,11 @@ import com.jitrace.spi.Finding;
 public final class PackFileReader {
     private static final JsonProvider JSON = JsonProvider.provider();
 
+    /** Of a key that is written twice, one value would be lost unseen. */
+    private static final JsonReaderFactory READERS = JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
     public sealed interface Result {}
 
     public record Read(PackFile file) implements Result {}
@@ -25,8 +34,14 @@ public final class PackFileReader {
 
     public static Result read(String json) {
         JsonValue document;
-        try (JsonReader reader = JSON.createReader(new StringReader(json))) {
+        String text = json.startsWith(BYTE_ORDER_MARK) ? json.substring(1) : json;
+        try (JsonReader reader = READERS.createReader(new StringReader(text));
+                JsonParser parser = JSON.createParser(new StringReader(text))) {
             document = reader.readValue();
+            // the reader ignores what follows the first value, such as the rules after a bracket too many
+            while (parser.hasNext()) {
+                parser.next();
+            }
         } catch (JsonParsingException e) {
             return notJson(e.getLocation().getLineNumber(), e.getLocation().getColumnNumber());
         } catch (RuntimeException e) {

@@ -52,7 +52,7 @@ public final class PackFileValidator {
     public static List<PackFileFault> faults(PackFile file, Author author) {
         PackFileValidator validator = new PackFileValidator(file, author);
         validator.checkFile();
-        return validator.faults.stream().limit(FAULTS_MAX).toList();
+        return validator.faults.stream().distinct().limit(FAULTS_MAX).toList();
     }
 
     private void checkFile() {

@@ -70,7 +70,7 @@ record RuleValidator(PackFile file, Facts facts) {
         }
         Optional<String> wrong = switch (row.operand()) {
             case Operand.OfFact other ->
-                Optional.of(other.fact()).filter(name -> facts.find(name).orElseThrow().type() != fact.type());
+                Optional.of(other.fact()).filter(name -> !fact.type().comparesWith(facts.find(name).orElseThrow().type()));
             case Operand.Constants constants ->
                 constants.values().size() > (operator.needsOrder() ? 1 : PackFileValidator.CHOICES_MAX)
                         ? Optional.of(String.join(", ", constants.values()))

@@ -29,19 +29,12 @@ final class FoodDisplay {
     static List<Finding> reasons(ItemContext item) {
         ColdChain chain = ColdChain.of(item, item.steps());
         List<Finding> found = new ArrayList<>();
-        if (FoodRules.isRejected(item)) {
-            found.add(Finding.stop("food.verdict.rejected"));
-        }
         if (chain.isBroken()) {
             found.add(Finding.stop("food.verdict.broken", chain.outside().toMinutes()));
         }
         chain.openExcursion()
                 .ifPresent(reading ->
                         found.add(Finding.warn("food.verdict.excursion", Phrase.value(TEMPERATURE, reading.values()))));
-        item.product()
-                .values()
-                .text(ALLERGENS)
-                .ifPresent(allergens -> found.add(Finding.note("food.verdict.allergens", allergens)));
         return found;
     }
 

@@ -1,23 +1,19 @@
 package com.jitrace.pack.food;
 
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.food.FoodFields.COOL;
-import static com.jitrace.pack.food.FoodFields.DOCUMENT;
-import static com.jitrace.pack.food.FoodFields.INSPECT;
 import static com.jitrace.pack.food.FoodFields.MEASURE;
-import static com.jitrace.pack.food.FoodFields.MINUTES_OUTSIDE;
 import static com.jitrace.pack.food.FoodFields.TEMPERATURE;
 
-import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -28,7 +24,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Food and its cold chain. The sources are in docs/customise/packs/food.md. */
-public final class FoodPack implements IndustryPack {
+public final class FoodPack extends JarPack {
+    public FoodPack() {
+        super(FoodFields.FILE);
+    }
+
     @Override
     public String id() {
         return "food";
@@ -50,42 +50,13 @@ public final class FoodPack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return FoodFields.OF_PRODUCTS;
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return FoodFields.OF_LOTS;
-    }
-
-    @Override
-    public List<ProductAttribute> stepAttributes(Act act) {
-        return switch (act) {
-            case SHIP -> List.of(DOCUMENT, TEMPERATURE);
-            case RECEIVE -> List.of(DOCUMENT, TEMPERATURE, MINUTES_OUTSIDE);
-            default -> List.of();
-        };
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(COOL, MEASURE, INSPECT);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return FoodFields.SETTINGS;
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return FoodRules.problems(new Values(values));
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return FoodRules.check(step, item);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        return joined(super.checkStep(step, item, circumstances), FoodRules.check(step, item));
     }
 
     @Override
@@ -94,8 +65,8 @@ public final class FoodPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        return FoodDisplay.reasons(item);
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return joined(super.verdictReasons(item, circumstances), FoodDisplay.reasons(item), "food.verdict.allergens");
     }
 
     @Override

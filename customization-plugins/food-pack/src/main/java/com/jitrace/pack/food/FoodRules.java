@@ -1,15 +1,10 @@
 package com.jitrace.pack.food;
 
-import static com.jitrace.pack.food.FoodFields.CATEGORY;
-import static com.jitrace.pack.food.FoodFields.DOCUMENT;
-import static com.jitrace.pack.food.FoodFields.DOCUMENT_REQUIRED;
 import static com.jitrace.pack.food.FoodFields.INSPECT;
-import static com.jitrace.pack.food.FoodFields.LOT_SOURCE;
 import static com.jitrace.pack.food.FoodFields.RESULT;
 import static com.jitrace.pack.food.FoodFields.STORAGE_MAX;
 import static com.jitrace.pack.food.FoodFields.STORAGE_MIN;
 import static com.jitrace.pack.food.FoodFields.TEMPERATURE;
-import static com.jitrace.pack.food.FoodFields.US_MARKET;
 
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Finding;
@@ -18,15 +13,12 @@ import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Judges the products and steps of food. A receipt is never stopped, because the goods are there. */
+/** Judges products, and the cold chain, which the rules in pack.json cannot add up. A receipt is never stopped, because the goods are there. */
 final class FoodRules {
-    private static final BigDecimal CHILLED_CELSIUS_MAX = BigDecimal.TEN;
-
     private FoodRules() {}
 
     static List<Problem> problems(Values product) {
@@ -39,20 +31,12 @@ final class FoodRules {
     }
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
-        return switch (step.name()) {
-            case "release" -> item.lot().isEmpty() ? List.of(Finding.stop("food.no-lot")) : List.of();
-            case "ship", "receive" ->
-                Stream.concat(records(step, item).stream(), condition(step, item).stream())
-                        .toList();
-            case "sell" -> condition(step, item);
-            case "cool", "measure" ->
-                step.values().byId().isEmpty() ? List.of(Finding.stop("food.no-reading")) : condition(step, item);
-            case "inspect" ->
-                isRejected(item) && !step.by().isBrand() ? List.of(Finding.stop("food.rejected")) : List.of();
-            case "return" ->
-                isChilled(item.product().values()) ? List.of(Finding.warn("food.returned-cold")) : List.of();
-            default -> List.of();
+        boolean concerned = switch (step.name()) {
+            case "ship", "receive", "sell" -> true;
+            case "cool", "measure" -> !step.values().byId().isEmpty();
+            default -> false;
         };
+        return concerned && !isRejected(item) ? coldChain(step, item) : List.of();
     }
 
     /** The brand hears of a change for the worse once, not with each later reading. */
@@ -72,39 +56,13 @@ final class FoodRules {
         return found;
     }
 
-    static boolean isRejected(ItemContext item) {
+    private static boolean isRejected(ItemContext item) {
         return item.last(INSPECT.id())
                 .filter(step -> step.values().is(RESULT, "unfit"))
                 .isPresent();
     }
 
-    /** 21 CFR 1.1340 and 1.1345: the key data elements that the platform does not have by itself. */
-    private static List<Finding> records(ProcessStep step, ItemContext item) {
-        boolean listed = item.product()
-                .values()
-                .text(CATEGORY)
-                .filter(category -> !category.equals("other"))
-                .isPresent();
-        boolean asked = step.country().equals("US") || item.settings().is(US_MARKET, "yes");
-        if (!listed || !asked) {
-            return List.of();
-        }
-        List<Finding> found = new ArrayList<>();
-        if (!item.lotValues().has(LOT_SOURCE)) {
-            found.add(new Finding(severity(step), Phrase.key("food.no-lot-source")));
-        }
-        if (!step.values().has(DOCUMENT)) {
-            found.add(new Finding(
-                    item.settings().is(DOCUMENT_REQUIRED, "yes") ? severity(step) : Finding.Severity.WARN,
-                    Phrase.key("food.no-document")));
-        }
-        return found;
-    }
-
-    private static List<Finding> condition(ProcessStep step, ItemContext item) {
-        if (isRejected(item)) {
-            return List.of(new Finding(severity(step), Phrase.key("food.rejected")));
-        }
+    private static List<Finding> coldChain(ProcessStep step, ItemContext item) {
         ColdChain chain = ColdChain.of(
                 item, Stream.concat(item.steps().stream(), Stream.of(step)).toList());
         return chain.isBroken()
@@ -128,11 +86,5 @@ final class FoodRules {
 
     private static Finding excursion(ProcessStep reading) {
         return Finding.warn("food.excursion", Phrase.value(TEMPERATURE, reading.values()));
-    }
-
-    private static boolean isChilled(Values product) {
-        return product.number(STORAGE_MAX)
-                .filter(highest -> highest.compareTo(CHILLED_CELSIUS_MAX) <= 0)
-                .isPresent();
     }
 }

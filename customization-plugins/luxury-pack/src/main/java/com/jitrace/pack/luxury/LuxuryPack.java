@@ -1,21 +1,16 @@
 package com.jitrace.pack.luxury;
 
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.luxury.LuxuryFields.APPRAISE;
-import static com.jitrace.pack.luxury.LuxuryFields.DESTINATION;
-import static com.jitrace.pack.luxury.LuxuryFields.EXPORT_PERMIT;
-import static com.jitrace.pack.luxury.LuxuryFields.REPAIR;
 
-import com.jitrace.spi.Act;
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -26,7 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Watches, jewellery, leather goods and fashion. The sources are in docs/customise/packs/luxury.md. */
-public final class LuxuryPack implements IndustryPack {
+public final class LuxuryPack extends JarPack {
+    public LuxuryPack() {
+        super(LuxuryFields.FILE);
+    }
+
     @Override
     public String id() {
         return "luxury";
@@ -48,41 +47,13 @@ public final class LuxuryPack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return LuxuryFields.OF_PRODUCTS;
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return LuxuryFields.OF_LOTS;
-    }
-
-    @Override
-    public List<ProductAttribute> stepAttributes(Act act) {
-        return switch (act) {
-            case SHIP -> List.of(DESTINATION, EXPORT_PERMIT);
-            default -> List.of();
-        };
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(REPAIR, APPRAISE);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return LuxuryFields.SETTINGS;
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return LuxuryRules.problems(new Values(values));
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return LuxuryRules.check(step, item);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        return joined(super.checkStep(step, item, circumstances), LuxuryRules.check(step, item));
     }
 
     @Override
@@ -91,8 +62,8 @@ public final class LuxuryPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        return LuxuryDisplay.reasons(item);
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return joined(super.verdictReasons(item, circumstances), LuxuryDisplay.reasons(item));
     }
 
     @Override

@@ -1,24 +1,16 @@
 package com.jitrace.pack.parts;
 
+import java.util.List;
 import static com.jitrace.pack.parts.PartsFields.AGE_MONTHS;
-import static com.jitrace.pack.parts.PartsFields.APPROVAL;
 import static com.jitrace.pack.parts.PartsFields.BAKE;
 import static com.jitrace.pack.parts.PartsFields.CLEAR;
-import static com.jitrace.pack.parts.PartsFields.CONCERN;
 import static com.jitrace.pack.parts.PartsFields.DATE_CODE;
-import static com.jitrace.pack.parts.PartsFields.HOLD;
-import static com.jitrace.pack.parts.PartsFields.INTERIM_UNTIL;
 import static com.jitrace.pack.parts.PartsFields.MSL;
 import static com.jitrace.pack.parts.PartsFields.OPEN_BAG;
-import static com.jitrace.pack.parts.PartsFields.PPAP_LEVEL;
-import static com.jitrace.pack.parts.PartsFields.RESULT;
-import static com.jitrace.pack.parts.PartsFields.TEST;
 
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
-import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.Values;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,27 +26,10 @@ final class PartCondition {
 
     private PartCondition() {}
 
-    static Optional<Finding> hold(ItemContext item) {
-        return item.steps().reversed().stream()
-                .takeWhile(step -> !(step.is(CLEAR) && step.by().isBrand()))
-                .filter(step -> step.is(HOLD))
-                .findFirst()
-                .map(step -> Finding.stop("parts.on-hold", Phrase.value(CONCERN, step.values())));
-    }
-
-    static Optional<Finding> failedTest(ItemContext item) {
-        return item.last(TEST.id())
-                .filter(step -> step.values().is(RESULT, "fail"))
-                .map(step -> Finding.stop("parts.test-failed"));
-    }
-
-    /** A part with neither a level nor a status is not subject to PPAP. */
-    static boolean lacksApproval(ItemContext item) {
-        Values product = item.product().values();
-        if (product.is(APPROVAL, "interim")) {
-            return product.day(INTERIM_UNTIL).map(item.today()::isAfter).orElse(true);
-        }
-        return (product.has(PPAP_LEVEL) || product.has(APPROVAL)) && !product.is(APPROVAL, "approved");
+    /** Only the brand lifts a hold, but a partner's step can reach the chain through another installation. */
+    static ItemContext withoutPartnersClearings(ItemContext item) {
+        List<ProcessStep> counted = item.steps().stream().filter(step -> !step.is(CLEAR) || step.by().isBrand()).toList();
+        return new ItemContext(item.product(), item.lot(), item.status(), item.flags(), counted, item.passport(), item.settings(), item.now(), item.today());
     }
 
     /** The time runs from the last baking, or else from the first opening. */

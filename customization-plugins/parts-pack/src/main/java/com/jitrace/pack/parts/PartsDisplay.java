@@ -1,8 +1,9 @@
 package com.jitrace.pack.parts;
 
+import static com.jitrace.pack.parts.PartsFields.HEAT;
+import static com.jitrace.pack.parts.PartsFields.DATE_CODE;
 import static com.jitrace.pack.parts.PartsFields.APPROVAL;
 import static com.jitrace.pack.parts.PartsFields.MSL;
-import static com.jitrace.pack.parts.PartsFields.OF_LOTS;
 import static com.jitrace.pack.parts.PartsFields.PART_NUMBER;
 import static com.jitrace.pack.parts.PartsFields.RESULT;
 import static com.jitrace.pack.parts.PartsFields.REVISION;
@@ -20,7 +21,6 @@ import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,11 +29,7 @@ final class PartsDisplay {
     private PartsDisplay() {}
 
     static List<Finding> reasons(ItemContext item) {
-        List<Finding> found = new ArrayList<>(PartsRules.defects(item));
-        if (item.last("take-out").isPresent()) {
-            found.add(Finding.warn("parts.verdict.used"));
-        }
-        return found;
+        return item.last("take-out").isPresent() ? List.of(Finding.warn("parts.verdict.used")) : List.of();
     }
 
     static List<Section> sections(ItemContext item) {
@@ -57,7 +53,7 @@ final class PartsDisplay {
                                         MSL,
                                         TORQUE_MIN,
                                         TORQUE_MAX)),
-                        Section.Rows.of(item.lotValues(), OF_LOTS)),
+                        Section.Rows.of(item.lotValues(), List.of(DATE_CODE, HEAT))),
                 Section.of(
                         "parts.section.tests",
                         new Section.Table(List.of("parts.column.day", RESULT.labelKey(), TORQUE.labelKey()), tests)));

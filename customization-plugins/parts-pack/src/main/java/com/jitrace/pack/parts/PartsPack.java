@@ -1,21 +1,16 @@
 package com.jitrace.pack.parts;
 
-import static com.jitrace.pack.parts.PartsFields.BAKE;
-import static com.jitrace.pack.parts.PartsFields.CLEAR;
-import static com.jitrace.pack.parts.PartsFields.HOLD;
-import static com.jitrace.pack.parts.PartsFields.OPEN_BAG;
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.parts.PartsFields.TEST;
 
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -26,7 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Automotive and electronic parts. The sources are in docs/customise/packs/parts.md. */
-public final class PartsPack implements IndustryPack {
+public final class PartsPack extends JarPack {
+    public PartsPack() {
+        super(PartsFields.FILE);
+    }
+
     @Override
     public String id() {
         return "parts";
@@ -48,33 +47,14 @@ public final class PartsPack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return PartsFields.OF_PRODUCTS;
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return PartsFields.OF_LOTS;
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(TEST, OPEN_BAG, BAKE, HOLD, CLEAR);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return PartsFields.SETTINGS;
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return PartsRules.problems(new Values(values));
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return PartsRules.check(step, item);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        ItemContext counted = PartCondition.withoutPartnersClearings(item);
+        return joined(super.checkStep(step, counted, circumstances), PartsRules.check(step, item), "parts.untested");
     }
 
     @Override
@@ -83,8 +63,9 @@ public final class PartsPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        return PartsDisplay.reasons(item);
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        ItemContext counted = PartCondition.withoutPartnersClearings(item);
+        return joined(super.verdictReasons(counted, circumstances), PartsDisplay.reasons(item));
     }
 
     @Override

@@ -6,7 +6,6 @@ import static com.jitrace.pack.parts.PartsFields.HOLD;
 import static com.jitrace.pack.parts.PartsFields.INTERIM_UNTIL;
 import static com.jitrace.pack.parts.PartsFields.RESULT;
 import static com.jitrace.pack.parts.PartsFields.SAFETY_CLASS;
-import static com.jitrace.pack.parts.PartsFields.TEST;
 import static com.jitrace.pack.parts.PartsFields.TORQUE;
 import static com.jitrace.pack.parts.PartsFields.TORQUE_MAX;
 import static com.jitrace.pack.parts.PartsFields.TORQUE_MIN;
@@ -24,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Judges the products and steps of parts. */
+/** Judges products, and what the rules in pack.json cannot say about steps. */
 final class PartsRules {
     /** FAR 52.246-26. */
     private static final int REPORT_WITHIN_DAYS = 60;
@@ -43,27 +42,21 @@ final class PartsRules {
     }
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
-        return switch (step.name()) {
-            case "build-in" -> buildIn(step, item);
-            case "ship", "sell" -> step.to().filter(ProcessStep.Party::isBrand).isPresent() ? List.of() : defects(item);
-            case "test" ->
-                step.values().is(RESULT, "pass")
-                        ? step.values()
-                                .number(TORQUE)
-                                .map(value -> torque(value, item.product().values()))
-                                .orElse(List.of())
-                        : List.of();
-            case "clear" -> clear(step, item);
-            default -> List.of();
-        };
+        if (step.name().equals("build-in")) {
+            return Stream.concat(PartCondition.age(item).stream(), PartCondition.moisture(item, step.at()).stream()).toList();
+        }
+        return step.values().number(TORQUE).stream()
+                .filter(value -> step.values().is(RESULT, "pass") && isNearLimit(value, item.product().values()))
+                .map(value -> Finding.warn("parts.near-limit", Phrase.value(TORQUE, step.values())))
+                .toList();
     }
 
     static List<Finding> react(ProcessStep step, ItemContext item) {
         if (step.is(HOLD)) {
             return List.of(Finding.warn("parts.notice.hold", Phrase.value(CONCERN, step.values()), reportDue(step)));
         }
-        return step.is(TEST) && isCritical(item)
-                ? PartCondition.failedTest(item).stream().toList()
+        return step.values().is(RESULT, "fail") && item.product().values().is(SAFETY_CLASS, "critical")
+                ? List.of(Finding.stop("parts.test-failed"))
                 : List.of();
     }
 
@@ -71,41 +64,10 @@ final class PartsRules {
         return LocalDate.ofInstant(hold.at(), ZoneOffset.UTC).plusDays(REPORT_WITHIN_DAYS);
     }
 
-    static List<Finding> defects(ItemContext item) {
-        return Stream.concat(PartCondition.hold(item).stream(), PartCondition.failedTest(item).stream())
-                .toList();
-    }
-
-    private static List<Finding> buildIn(ProcessStep step, ItemContext item) {
-        List<Finding> found = new ArrayList<>(defects(item));
-        if (PartCondition.lacksApproval(item)) {
-            found.add(Finding.stop("parts.not-approved"));
-        }
-        PartCondition.age(item).ifPresent(found::add);
-        PartCondition.moisture(item, step.at()).ifPresent(found::add);
-        if (isCritical(item) && item.last(TEST.id()).isEmpty()) {
-            found.add(Finding.warn("parts.untested"));
-        }
-        return found;
-    }
-
-    private static List<Finding> clear(ProcessStep step, ItemContext item) {
-        if (!step.by().isBrand()) {
-            return List.of(Finding.stop("parts.brand-clears"));
-        }
-        return PartCondition.hold(item).isEmpty() ? List.of(Finding.stop("parts.not-on-hold")) : List.of();
-    }
-
-    private static List<Finding> torque(BigDecimal value, Values product) {
+    private static boolean isNearLimit(BigDecimal value, Values product) {
         BigDecimal margin = value.subtract(product.number(TORQUE_MIN).orElse(value))
                 .min(product.number(TORQUE_MAX).orElse(value).subtract(value));
-        Phrase measured = new Phrase.Value(TORQUE, value.toPlainString());
-        if (margin.signum() < 0) {
-            return List.of(Finding.stop("parts.out-of-tolerance", measured));
-        }
-        return margin.compareTo(tolerance(product).movePointLeft(1)) < 0
-                ? List.of(Finding.warn("parts.near-limit", measured))
-                : List.of();
+        return margin.signum() >= 0 && margin.compareTo(tolerance(product).movePointLeft(1)) < 0;
     }
 
     /** Zero unless there are two limits. */
@@ -113,9 +75,5 @@ final class PartsRules {
         return product.number(TORQUE_MAX)
                 .flatMap(highest -> product.number(TORQUE_MIN).map(highest::subtract))
                 .orElse(BigDecimal.ZERO);
-    }
-
-    private static boolean isCritical(ItemContext item) {
-        return item.product().values().is(SAFETY_CLASS, "critical");
     }
 }

@@ -6,8 +6,6 @@ import static com.jitrace.pack.pharma.PharmaFields.HOLDER;
 import static com.jitrace.pack.pharma.PharmaFields.LEAFLET;
 import static com.jitrace.pack.pharma.PharmaFields.NATIONAL_NUMBER;
 import static com.jitrace.pack.pharma.PharmaFields.PACK_SIZE;
-import static com.jitrace.pack.pharma.PharmaFields.PRESCRIPTION;
-import static com.jitrace.pack.pharma.PharmaFields.REASON;
 import static com.jitrace.pack.pharma.PharmaFields.SITE;
 import static com.jitrace.pack.pharma.PharmaFields.STORAGE_MAX;
 import static com.jitrace.pack.pharma.PharmaFields.STORAGE_MIN;
@@ -17,7 +15,6 @@ import static com.jitrace.pack.pharma.PharmaFields.SUBSTANCE;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
-import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
 import java.util.ArrayList;
@@ -29,23 +26,7 @@ final class PharmaDisplay {
     private PharmaDisplay() {}
 
     static List<Finding> reasons(ItemContext item) {
-        List<Finding> found = new ArrayList<>();
-        if (SupplyStatus.isRejected(item)) {
-            found.add(Finding.stop("pharma.verdict.rejected"));
-        }
-        SupplyStatus.decommissioning(item)
-                .map(ProcessStep::values)
-                .ifPresent(values -> found.add(
-                        values.is(REASON, "free-sample")
-                                ? Finding.note("pharma.verdict.free-sample")
-                                : Finding.stop("pharma.verdict.decommissioned", Phrase.value(REASON, values))));
-        if (SupplyStatus.awaitsAssessment(item)) {
-            found.add(Finding.warn("pharma.verdict.excursion"));
-        }
-        if (item.product().values().is(PRESCRIPTION, "yes")) {
-            found.add(Finding.note("pharma.verdict.prescription"));
-        }
-        return found;
+        return SupplyStatus.awaitsAssessment(item) ? List.of(Finding.warn("pharma.verdict.excursion")) : List.of();
     }
 
     static List<Section> sections(ItemContext item) {

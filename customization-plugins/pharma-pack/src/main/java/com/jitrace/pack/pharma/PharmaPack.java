@@ -1,25 +1,16 @@
 package com.jitrace.pack.pharma;
 
-import static com.jitrace.pack.pharma.PharmaFields.ASSESS;
-import static com.jitrace.pack.pharma.PharmaFields.DECOMMISSION;
-import static com.jitrace.pack.pharma.PharmaFields.HANDED_OVER;
-import static com.jitrace.pack.pharma.PharmaFields.HIGHEST;
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.pharma.PharmaFields.LOG;
-import static com.jitrace.pack.pharma.PharmaFields.LOWEST;
-import static com.jitrace.pack.pharma.PharmaFields.ORDER;
-import static com.jitrace.pack.pharma.PharmaFields.REACTIVATE;
 
-import com.jitrace.spi.Act;
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
@@ -30,7 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Medicines for human use. The sources are in docs/customise/packs/pharma.md. */
-public final class PharmaPack implements IndustryPack {
+public final class PharmaPack extends JarPack {
+    public PharmaPack() {
+        super(PharmaFields.FILE);
+    }
+
     @Override
     public String id() {
         return "pharma";
@@ -52,43 +47,14 @@ public final class PharmaPack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return PharmaFields.OF_PRODUCTS;
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return PharmaFields.OF_LOTS;
-    }
-
-    @Override
-    public List<ProductAttribute> stepAttributes(Act act) {
-        return switch (act) {
-            case SHIP -> List.of(ORDER);
-            case RECEIVE -> List.of(LOWEST, HIGHEST);
-            case RETURN -> List.of(HANDED_OVER);
-            default -> List.of();
-        };
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(LOG, ASSESS, DECOMMISSION, REACTIVATE);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return PharmaFields.SETTINGS;
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return PharmaRules.problems(new Values(values));
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return PharmaRules.check(step, item);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        List<Finding> byFile = super.checkStep(step, item, circumstances);
+        return joined(byFile, PharmaRules.check(step, item, byFile));
     }
 
     @Override
@@ -97,8 +63,8 @@ public final class PharmaPack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        return PharmaDisplay.reasons(item);
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return joined(super.verdictReasons(item, circumstances), PharmaDisplay.reasons(item), "pharma.verdict.prescription");
     }
 
     @Override

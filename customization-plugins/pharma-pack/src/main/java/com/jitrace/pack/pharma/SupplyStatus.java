@@ -1,11 +1,8 @@
 package com.jitrace.pack.pharma;
 
 import static com.jitrace.pack.pharma.PharmaFields.ASSESS;
-import static com.jitrace.pack.pharma.PharmaFields.DECOMMISSION;
 import static com.jitrace.pack.pharma.PharmaFields.HIGHEST;
 import static com.jitrace.pack.pharma.PharmaFields.LOWEST;
-import static com.jitrace.pack.pharma.PharmaFields.REACTIVATE;
-import static com.jitrace.pack.pharma.PharmaFields.RESULT;
 import static com.jitrace.pack.pharma.PharmaFields.STORAGE_MAX;
 import static com.jitrace.pack.pharma.PharmaFields.STORAGE_MIN;
 
@@ -17,7 +14,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the steps of a pack of medicine say about whether it may be supplied. */
+/** Whether the temperatures of a pack of medicine allow its supply. */
 final class SupplyStatus {
     private SupplyStatus() {}
 
@@ -41,19 +38,5 @@ final class SupplyStatus {
         return item.steps().reversed().stream()
                 .takeWhile(step -> !step.is(ASSESS))
                 .anyMatch(step -> excursion(step, item).isPresent());
-    }
-
-    static boolean isRejected(ItemContext item) {
-        return item.last(ASSESS.id())
-                .filter(step -> step.values().is(RESULT, "unfit"))
-                .isPresent();
-    }
-
-    /** The newest one, unless it was undone. */
-    static Optional<ProcessStep> decommissioning(ItemContext item) {
-        return item.steps().reversed().stream()
-                .takeWhile(step -> !step.is(REACTIVATE))
-                .filter(step -> step.is(DECOMMISSION))
-                .findFirst();
     }
 }

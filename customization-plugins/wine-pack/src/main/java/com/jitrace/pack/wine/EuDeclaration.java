@@ -36,6 +36,9 @@ final class EuDeclaration {
 
     /** Stops a sale only when the wine certainly needs the declaration; the brand gets a warning at the release. */
     static Optional<Finding> check(ProcessStep step, Values product) {
+        if (!step.is(Act.RELEASE) && !step.is(Act.SELL)) {
+            return Optional.empty();
+        }
         int vintage = product.number(VINTAGE).map(BigDecimal::intValue).orElse(TRANSITION_VINTAGE);
         boolean needed =
                 product.has(DECLARATION) ? product.is(DECLARATION, "electronic") : vintage >= TRANSITION_VINTAGE;

@@ -1,23 +1,20 @@
 package com.jitrace.pack.wine;
 
+import com.jitrace.spi.packfile.JarPack;
+import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.wine.WineFields.ALCOHOL;
 import static com.jitrace.pack.wine.WineFields.APPELLATION;
 import static com.jitrace.pack.wine.WineFields.BOTTLED_ON;
-import static com.jitrace.pack.wine.WineFields.EXCISE;
 import static com.jitrace.pack.wine.WineFields.GRAPES;
 import static com.jitrace.pack.wine.WineFields.KIND;
-import static com.jitrace.pack.wine.WineFields.OPEN;
 import static com.jitrace.pack.wine.WineFields.STORE;
 import static com.jitrace.pack.wine.WineFields.SULPHITES;
 import static com.jitrace.pack.wine.WineFields.VINTAGE;
 import static com.jitrace.pack.wine.WineFields.VOLUME;
 
-import com.jitrace.spi.Act;
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
-import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.Phrase;
@@ -34,7 +31,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Wines and spirits, with baijiu. The sources are in docs/customise/packs/wine.md. */
-public final class WinePack implements IndustryPack {
+public final class WinePack extends JarPack {
+    public WinePack() {
+        super(WineFields.FILE);
+    }
+
     @Override
     public String id() {
         return "wine";
@@ -56,41 +57,14 @@ public final class WinePack implements IndustryPack {
     }
 
     @Override
-    public List<ProductAttribute> attributes() {
-        return WineFields.OF_PRODUCTS;
-    }
-
-    @Override
-    public List<ProductAttribute> lotAttributes() {
-        return WineFields.OF_LOTS;
-    }
-
-    @Override
-    public List<ProductAttribute> stepAttributes(Act act) {
-        return switch (act) {
-            case SHIP -> List.of(EXCISE);
-            default -> List.of();
-        };
-    }
-
-    @Override
-    public List<BusinessStep> businessSteps() {
-        return List.of(STORE, OPEN);
-    }
-
-    @Override
-    public List<ProductAttribute> settings() {
-        return WineFields.SETTINGS;
-    }
-
-    @Override
     public List<Problem> checkTogether(Map<String, String> values) {
         return WineRules.problems(new Values(values));
     }
 
     @Override
-    public List<Finding> checkStep(ProcessStep step, ItemContext item) {
-        return WineRules.check(step, item);
+    public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
+        List<Finding> declaration = EuDeclaration.check(step, item.product().values()).stream().toList();
+        return joined(joined(declaration, super.checkStep(step, item, circumstances)), WineRules.check(step, item));
     }
 
     @Override
@@ -99,8 +73,8 @@ public final class WinePack implements IndustryPack {
     }
 
     @Override
-    public List<Finding> verdictReasons(ItemContext item) {
-        return WineDisplay.reasons(item);
+    public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
+        return joined(super.verdictReasons(item, circumstances), WineDisplay.reasons(item));
     }
 
     @Override

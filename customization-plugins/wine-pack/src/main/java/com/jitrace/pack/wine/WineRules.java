@@ -5,7 +5,6 @@ import static com.jitrace.pack.wine.WineFields.BOTTLED_ON;
 import static com.jitrace.pack.wine.WineFields.CARBOHYDRATE;
 import static com.jitrace.pack.wine.WineFields.HOURS;
 import static com.jitrace.pack.wine.WineFields.KIND;
-import static com.jitrace.pack.wine.WineFields.LICENCE;
 import static com.jitrace.pack.wine.WineFields.MARKETS;
 import static com.jitrace.pack.wine.WineFields.OPEN;
 import static com.jitrace.pack.wine.WineFields.PROCESS;
@@ -30,7 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Judges the products and steps of wines and spirits. */
+/** Judges products, and what the rules in pack.json cannot say about steps. */
 final class WineRules {
     static final String VINTAGE_AFTER_BOTTLING = "wine.vintage-after-bottling";
 
@@ -60,29 +59,10 @@ final class WineRules {
     }
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
-        Values product = item.product().values();
-        boolean opened = item.last(OPEN.id()).isPresent();
-        boolean traded =
-                step.is(Act.SELL) || step.to().filter(to -> !to.isBrand()).isPresent();
+        boolean traded = step.is(Act.SELL) || step.to().filter(to -> !to.isBrand()).isPresent();
         List<Finding> found = new ArrayList<>();
-        if (step.is(Act.RELEASE) || step.is(Act.SELL)) {
-            EuDeclaration.check(step, product).ifPresent(found::add);
-        }
-        if (step.is(Act.RELEASE)
-                && step.country().equals("CN")
-                && isBaijiu(product)
-                && !(product.has(STANDARD) && product.has(LICENCE))) {
-            found.add(Finding.stop("wine.baijiu-incomplete"));
-        }
-        if (opened && traded) {
-            found.add(Finding.stop("wine.opened"));
-        }
-        if (opened && (step.is(Act.RETURN) || step.is(OPEN))) {
-            found.add(Finding.warn("wine.opened"));
-        }
         if (traded || step.is(STORE)) {
-            heat(item, Stream.concat(item.steps().stream(), Stream.of(step)).toList())
-                    .ifPresent(found::add);
+            heat(item, Stream.concat(item.steps().stream(), Stream.of(step)).toList()).ifPresent(found::add);
         }
         otherMarket(step, item).ifPresent(found::add);
         return found;

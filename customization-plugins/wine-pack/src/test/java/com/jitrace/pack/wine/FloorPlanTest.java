@@ -28,7 +28,7 @@ class FloorPlanTest {
                         "java.math..",
                         "java.time..",
                         "java.util..",
-                        "com.jitrace.spi",
+                        "com.jitrace.spi..",
                         "com.jitrace.pack.wine",
                         "jakarta.enterprise..",
                         "jakarta.inject..",

@@ -1,0 +1,47 @@
+package com.jitrace.spi.packfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.io.IOException;
+
+class PackFileWriterTest {
+    private static final PackFile EVERYTHING = TestItem.file("""
+            `name`:{``:`茶`,`en`:`\\`Tea\\` \\\\ </script>`},
+            `fields`:[
+            {`id`:`a`,`of`:`product`,`type`:`text`,`length`:4,`pattern`:`[0-9]+`,`label`:`A`,`help`:{`zh-CN`:`说明`},`required`:true},
+            {`id`:`b`,`of`:`lot`,`type`:`number`,`range`:[-0.50,1e3],`decimals`:2,`unit`:`kg`,`unitCode`:`KGM`,`label`:`B`,`closed`:true},
+            {`id`:`c`,`of`:`setting`,`type`:`whole-number`,`label`:`C`},
+            {`id`:`d`,`of`:`lot`,`type`:`day`,`range`:[`2000-01-01`,`2099-12-31`],`label`:`D`},
+            {`id`:`e`,`of`:`lot`,`type`:`choice`,`choices`:[1,{`value`:`two`,`label`:{`de`:`Zwei`}}],`label`:`E`}],
+            `files`:[{`id`:`lab`,`label`:`Lab`,`closed`:true}],
+            `steps`:[{`id`:`ship`,`fields`:[{`id`:`day`,`type`:`day`,`label`:`Day`}]},
+            {`id`:`taste`,`label`:`Tasting`,`afterSale`:true,`closed`:true,`fields`:[{`id`:`score`,`type`:`number`,`label`:`S`,`min`:1,`max`:9.5}]}],
+            `rules`:[{`id`:`r`,`at`:[`verdict`],`when`:[[`lot.e`,`is`,[1,`two`]],[`lot.d`,`below`,{`fact`:`item.today`}]],
+            `effect`:`note`,`text`:`It's {0}`,`arguments`:[`lot.d`]}]""");
+
+    @Test
+    void whatIsWrittenIsReadAsTheSame() throws IOException {
+        assertThat(PackFileValidator.faults(EVERYTHING, PackFileValidator.Author.JAR)).isEmpty();
+        for (PackFile file : List.of(EVERYTHING, TestItem.pumps(), PackFile.EMPTY)) {
+            assertThat(PackFileReader.readTrusted(PackFileWriter.write(file))).isEqualTo(file);
+        }
+    }
+
+    @Test
+    void eachElementHasALineWithoutItsDefaults() throws IOException {
+        assertThat(PackFileWriter.write(TestItem.pumps()).lines())
+                .contains(" {\"id\":\"test-bar\",\"of\":\"product\",\"type\":\"number\",\"label\":\"Test pressure\",\"unit\":\"bar\"},");
+    }
+
+    @Test
+    void twoFilesShareAStepOfThePlatformAndNothingElse() throws IOException {
+        PackFile shipping = TestItem.file("`steps`:[{`id`:`ship`,`fields`:[{`id`:`order`,`type`:`text`,`label`:`Order`}]}]");
+        PackFile all = EVERYTHING.plus(TestItem.pumps()).plus(shipping);
+        assertThat(all.steps()).extracting(StepDefinition::id).containsExactly("ship", "taste", "test");
+        assertThat(all.steps().getFirst().fields()).extracting(FieldDefinition::id).containsExactly("day", "order");
+        assertThat(PackFileValidator.faults(all, PackFileValidator.Author.JAR)).isEmpty();
+        assertThat(PackFileValidator.faults(all.plus(shipping), PackFileValidator.Author.JAR))
+                .containsExactly(PackFileFault.of("steps[1].fields[3]", PackFileFault.Cause.REPEATED_ID, "order"));
+    }
+}
