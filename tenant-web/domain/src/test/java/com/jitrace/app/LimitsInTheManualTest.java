@@ -69,6 +69,7 @@ class LimitsInTheManualTest {
                 "docs/protect/own-key.md; lists up to {governance.ownkey.CountersigningDecisions.LISTED_REQUESTS_MAX} requests",
                 "docs/protect/own-domain.md; up to {governance.branddomain.ManagingBrandDomains.DOMAINS_MAX} domains of up to {governance.branddomain.ManagingBrandDomains.NAME_CHARACTERS_MAX} characters",
                 "docs/integrate/webhooks.md; up to {exchange.webhook.ManagingWebhooks.WEBHOOKS_MAX} webhooks",
+                "docs/integrate/webhooks.md; up to {exchange.webhook.ChatAccess.TEXT_BYTES_MAX} bytes",
                 "docs/integrate/webhooks.md; first {exchange.webhook.SendingMessages.ANSWER_BYTES_MAX} bytes",
                 "docs/trace/despatches.md; up to {goods.movement.command.DespatchAdvice.NUMBER_CHARACTERS_MAX} characters",
                 "docs/trace/despatches.md; up to {goods.movement.command.DespatchAdvice.LINES_MAX} optional lines",

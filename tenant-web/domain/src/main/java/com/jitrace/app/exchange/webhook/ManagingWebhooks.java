@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import java.util.function.Function;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -25,7 +26,7 @@ public class ManagingWebhooks {
 
     public sealed interface Outcome {}
 
-    /** @param secret it cannot be shown again */
+    /** @param secret it cannot be shown again; "" for a chat */
     public record Added(String id, String secret) implements Outcome {}
 
     /** @param code the key of a text */
@@ -35,14 +36,16 @@ public class ManagingWebhooks {
     private final MessageQueue queue;
     private final OutboundGuard guard;
     private final EventLog events;
+    private final ChatRepository chatRepository;
     private final Clock clock;
 
     @Inject
-    ManagingWebhooks(WebhookChanges changes, MessageQueue queue, OutboundGuard guard, EventLog events, Clock clock) {
+    ManagingWebhooks(WebhookChanges changes, MessageQueue queue, OutboundGuard guard, EventLog events, ChatRepository chatRepository, Clock clock) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
         this.events = events;
+        this.chatRepository = chatRepository;
         this.clock = clock;
     }
 
@@ -53,31 +56,74 @@ public class ManagingWebhooks {
         if (fault.isPresent()) {
             return fault.get();
         }
-        return changes.add(admin, form, events.lastNumber(admin.organisation()))
+        long afterEvent = events.lastNumber(admin.organisation());
+        return changes.add(admin, form, (session, grantor) -> queue.open(session, grantor, Webhook.Source.EVENTS, form, afterEvent))
                 .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
+                .orElse(new NotSaved("", "webhook.too-many"));
+    }
+
+    /** It gets the notifications from now on. */
+    public Outcome add(ChatForm form) {
+        SignedIn admin = changes.administrator();
+        Optional<NotSaved> fault = addressFault(form.url()).or(form::fault);
+        if (fault.isPresent()) {
+            return fault.get();
+        }
+        ChatAccess access = new ChatAccess(form.settings().format(), form.url(), form.signingSecret());
+        WebhookForm shown = form.asWebhook(access);
+        return changes.<Outcome>add(admin, shown, (session, grantor) -> {
+                    String id = queue.insert(session, grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
+                    chatRepository.store(id, form.settings(), access);
+                    return new Added(id, "");
+                })
                 .orElse(new NotSaved("", "webhook.too-many"));
     }
 
     /** The user takes the webhook over, and its pending messages are tried at once. */
     public Optional<NotSaved> change(String id, WebhookForm form) {
         SignedIn admin = changes.administrator();
-        Optional<NotSaved> fault = fault(form);
-        if (fault.isPresent()) {
-            return fault;
-        }
+        return formatFault(admin, id, Optional.empty()).or(() -> fault(form)).or(() -> replace(admin, id, webhook -> form));
+    }
+
+    /** The same for a chat. Pending messages keep their language. */
+    public Optional<NotSaved> change(String id, ChatForm form) {
+        SignedIn admin = changes.administrator();
+        boolean keepsAddress = form.url().isEmpty() || changes.find(admin, id).filter(webhook -> webhook.url().equals(form.url())).isPresent();
+        return formatFault(admin, id, Optional.of(form.settings().format()))
+                .or(() -> keepsAddress ? Optional.empty() : addressFault(form.url()))
+                .or(form::fault)
+                .or(() -> replace(admin, id, webhook -> {
+                    ChatAccess stored = chatRepository.access(webhook).orElseThrow();
+                    ChatAccess access = new ChatAccess(
+                            stored.format(),
+                            keepsAddress ? stored.address() : form.url(),
+                            keepsAddress && form.signingSecret().isEmpty() ? stored.signingSecret() : form.signingSecret());
+                    chatRepository.store(id, form.settings(), access);
+                    return form.asWebhook(access);
+                }));
+    }
+
+    /** A format never changes, because the address and the pending messages belong to it. */
+    private Optional<NotSaved> formatFault(SignedIn admin, String id, Optional<ChatFormat> format) {
+        return changes.find(admin, id)
+                .filter(webhook -> !webhook.chat().map(ChatSettings::format).equals(format))
+                .map(webhook -> new NotSaved("format", "webhook.format-fixed"));
+    }
+
+    /** @param change runs in the transaction */
+    private Optional<NotSaved> replace(SignedIn admin, String id, Function<Webhook, WebhookForm> change) {
         Grantor grantor = changes.grantor(admin);
         boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
-                    new WebhookRows(session)
-                            .set(
-                                    id,
-                                    "label = ?, url = ?, types = ?",
-                                    form.name(),
-                                    form.url(),
-                                    String.join("\n", form.types()));
+                    WebhookForm form = change.apply(webhook);
+                    new WebhookRows(session).set(id, "label = ?, url = ?, types = ?", form.name(), form.url(), String.join("\n", form.types()));
                     return restart(session, grantor, webhook);
                 })
                 .isPresent();
         return found ? Optional.empty() : Optional.of(new NotSaved("", "webhook.unknown"));
+    }
+
+    private Optional<NotSaved> addressFault(String url) {
+        return guard.refusal(url).map(reason -> new NotSaved("url", reason.textKey()));
     }
 
     private Optional<NotSaved> fault(WebhookForm form) {
@@ -85,7 +131,7 @@ public class ManagingWebhooks {
             return Optional.of(new NotSaved("label", "webhook.label-length"));
         }
         return form.hasReadableTypes()
-                ? guard.refusal(form.url()).map(reason -> new NotSaved("url", reason.textKey()))
+                ? addressFault(form.url())
                 : Optional.of(new NotSaved("types", "webhook.types-form"));
     }
 
@@ -114,13 +160,12 @@ public class ManagingWebhooks {
                 .isPresent();
     }
 
-    /** The new secret; the old one signs beside it for a day. */
+    /** The new secret; the old one signs beside it for a day. Empty for a chat, whose secret comes from its service. */
     public Optional<String> rotateSecret(String id) {
-        return changes.apply(
-                changes.administrator(),
-                id,
-                SecurityEvent.Kind.WEBHOOK_SECRET,
-                (session, webhook) -> queue.renewSecret(session, webhook.id()));
+        SignedIn admin = changes.administrator();
+        return changes.find(admin, id)
+                .filter(webhook -> webhook.chat().isEmpty())
+                .flatMap(found -> changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_SECRET, (session, webhook) -> queue.renewSecret(session, webhook.id())));
     }
 
     public boolean delete(String id) {

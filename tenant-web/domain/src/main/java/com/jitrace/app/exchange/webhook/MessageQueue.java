@@ -38,6 +38,12 @@ public class MessageQueue {
     }
 
     Opened open(Session session, Grantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
+        String id = insert(session, grantor, source, form, afterEvent);
+        return new Opened(id, renewSecret(session, id));
+    }
+
+    /** Without a secret; returns its id. */
+    String insert(Session session, Grantor grantor, Webhook.Source source, WebhookForm form, long afterEvent) {
         String id = ids.next();
         Sql.of(
                         "INSERT INTO webhook (id, source, label, url, types, event_number, created_at, "
@@ -53,7 +59,7 @@ public class MessageQueue {
                         grantor.values())
                 .execute(session);
         wakeAfterCommit();
-        return new Opened(id, renewSecret(session, id));
+        return id;
     }
 
     String renewSecret(Session session, String webhook) {

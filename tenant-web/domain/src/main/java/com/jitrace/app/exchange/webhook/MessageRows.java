@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -42,17 +41,17 @@ record MessageRows(Session session, String webhook) {
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 
-    Optional<Outgoing> next(long now) {
+    /** The next ones to send. */
+    List<Outgoing> due(long now, int rowsMax) {
         return Sql.of(
-                        "SELECT id, body, headers, attempts FROM webhook_message WHERE webhook_id = ? AND state = 'PENDING' AND due_at <= ? ORDER BY due_at, number LIMIT 1",
+                        "SELECT id, body, headers, attempts FROM webhook_message WHERE webhook_id = ? AND state = 'PENDING' AND due_at <= ? ORDER BY due_at, number LIMIT ?",
                         webhook,
-                        now)
+                        now,
+                        rowsMax)
                 .list(
                         session,
                         row -> new Outgoing(
-                                row.getString(1), row.getString(2), headers(row.getString(3)), row.getInt(4)))
-                .stream()
-                .findFirst();
+                                row.getString(1), row.getString(2), headers(row.getString(3)), row.getInt(4)));
     }
 
     void tried(String id, WebhookAttempt attempt, LoggedMessage.State state, long dueAt) {

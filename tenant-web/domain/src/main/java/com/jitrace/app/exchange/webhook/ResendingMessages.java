@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.webhook;
 
+import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -22,20 +23,29 @@ public class ResendingMessages {
     private final Team team;
     private final MessageQueue queue;
     private final SendingMessages sending;
+    private final ChatNotificationListener chats;
 
     @Inject
-    ResendingMessages(UnitOfWork unitOfWork, Team team, MessageQueue queue, SendingMessages sending) {
+    ResendingMessages(UnitOfWork unitOfWork, Team team, MessageQueue queue, SendingMessages sending, ChatNotificationListener chats) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.queue = queue;
         this.sending = sending;
+        this.chats = chats;
     }
 
     public Optional<WebhookAttempt> test(String webhook) {
         OrganisationId self = team.leader().organisation();
         return unitOfWork
                 .readDatabaseOf(self, session -> queue.find(session, webhook))
-                .map(found -> TESTS.work(() -> sending.test(self, found, unitOfWork.newId())));
+                .map(found -> TESTS.work(() -> sending.test(self, found, testMessage(found))));
+    }
+
+    private NewMessage testMessage(Webhook webhook) {
+        String key = unitOfWork.newId();
+        return webhook.chat()
+                .map(chat -> chats.test(webhook.id(), chat, key))
+                .orElseGet(() -> NewMessage.of(new StoredEvent(0, MessageRows.TEST, key, unitOfWork.now(), "{}")));
     }
 
     /** Returns the number of messages that were queued. */

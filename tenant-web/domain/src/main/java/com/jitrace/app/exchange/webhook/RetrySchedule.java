@@ -16,11 +16,13 @@ final class RetrySchedule {
 
     private static final Backoff OF_MESSAGE =
             Backoff.of("PT5S", "PT5M", "PT30M", "PT2H", "PT5H", "PT10H", "PT14H", "PT20H", "PT24H");
+    static final int TOO_MANY_REQUESTS = 429;
+
     private static final Duration RETRY_AFTER_MAX = Duration.ofHours(24);
     private static final Backoff OF_RECEIVER = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     /** These say nothing against the message, so the next one would fail too; 0 is no answer. */
-    private static final Set<Integer> UNAVAILABLE = Set.of(0, 429, 502, 503, 504);
+    private static final Set<Integer> UNAVAILABLE = Set.of(0, TOO_MANY_REQUESTS, 502, 503, 504);
 
     private RetrySchedule() {}
 

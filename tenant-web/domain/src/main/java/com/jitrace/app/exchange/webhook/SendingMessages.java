@@ -2,7 +2,6 @@ package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.outbound.OutboundAnswer;
@@ -18,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Sends one message and stores what came of it. After a crash between the two it is sent again, with the same id. */
+/** Sends one message, or a chat's backlog as one, and stores what came of it. After a crash between the two it is sent again, with the same id. */
 @ApplicationScoped
 class SendingMessages {
 
@@ -26,22 +25,30 @@ class SendingMessages {
     private static final int ANSWER_BYTES_MAX = 1_024;
     private static final int GONE = 410;
 
-    private record Leased(MessageRows.Outgoing message, OutboundRequest request, long until) {}
+    /** More than fit into one message of a chat. */
+    private static final int MERGED_MAX = 50;
 
-    private record Tried(WebhookAttempt attempt, Optional<String> retryAfter) {}
+    private record Call(List<MessageRows.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
+
+    private record Leased(Call call, long until) {}
+
+    /** @param status as it counts for the pause: 429 also for a chat that says so in its body */
+    private record Tried(WebhookAttempt attempt, int status, Optional<String> retryAfter) {}
 
     private final Databases databases;
     private final WebhookSecrets secrets;
     private final OutboundGuard guard;
     private final Events events;
+    private final ChatRepository chatRepository;
     private final Clock clock;
 
     @Inject
-    SendingMessages(Databases databases, WebhookSecrets secrets, OutboundGuard guard, Events events, Clock clock) {
+    SendingMessages(Databases databases, WebhookSecrets secrets, OutboundGuard guard, Events events, ChatRepository chatRepository, Clock clock) {
         this.databases = databases;
         this.secrets = secrets;
         this.guard = guard;
         this.events = events;
+        this.chatRepository = chatRepository;
         this.clock = clock;
     }
 
@@ -55,12 +62,12 @@ class SendingMessages {
                         .flatMap(webhook -> lease(session, webhook)));
         next.ifPresent(leased -> {
             beforeCall.run();
-            Tried tried = post(leased.request());
+            Tried tried = post(leased.call());
             databases.of(organisation, session -> {
                 new WebhookRows(session)
                         .lock(id)
                         .filter(webhook -> webhook.leaseUntil() == leased.until())
-                        .ifPresent(webhook -> store(session, webhook, leased.message(), tried));
+                        .ifPresent(webhook -> store(session, webhook, leased.call().messages(), tried));
                 return true;
             });
         });
@@ -68,10 +75,9 @@ class SendingMessages {
     }
 
     /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
-    WebhookAttempt test(OrganisationId organisation, Webhook webhook, String key) {
-        NewMessage message = NewMessage.of(new StoredEvent(0, MessageRows.TEST, key, clock.millis(), "{}"));
+    WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewMessage message) {
         MessageRows.Outgoing outgoing = new MessageRows.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
-        WebhookAttempt attempt = post(databases.of(organisation, session -> secrets.signed(session, webhook, outgoing)))
+        WebhookAttempt attempt = post(databases.of(organisation, session -> call(session, webhook, List.of(outgoing))))
                 .attempt();
         return databases.of(organisation, session -> {
             if (new WebhookRows(session).lock(webhook.id()).isPresent()) {
@@ -89,49 +95,59 @@ class SendingMessages {
 
     private Optional<Leased> lease(Session session, Webhook webhook) {
         long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
-        Optional<MessageRows.Outgoing> next = new MessageRows(session, webhook.id()).next(clock.millis());
-        if (next.isPresent()) {
-            new WebhookRows(session).set(webhook.id(), "lease_until = ?", until);
+        List<MessageRows.Outgoing> due = new MessageRows(session, webhook.id()).due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
+        if (due.isEmpty()) {
+            return Optional.empty();
         }
-        return next.map(message -> new Leased(message, secrets.signed(session, webhook, message), until));
+        new WebhookRows(session).set(webhook.id(), "lease_until = ?", until);
+        return Optional.of(new Leased(call(session, webhook, due), until));
     }
 
-    private Tried post(OutboundRequest request) {
+    private Call call(Session session, Webhook webhook, List<MessageRows.Outgoing> due) {
+        if (webhook.chat().isEmpty()) {
+            return new Call(due, secrets.signed(session, webhook, due.getFirst()), Optional.empty());
+        }
+        ChatAccess chat = chatRepository.access(webhook).orElseThrow();
+        List<String> texts = due.stream().map(MessageRows.Outgoing::body).toList();
+        int count = chat.fitting(texts);
+        return new Call(due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
+    }
+
+    private Tried post(Call call) {
         long at = clock.millis();
         try {
-            OutboundAnswer answer =
-                    guard.sendForExcerpt(request.limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
+            OutboundAnswer answer = guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
+            String text = call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
+            Optional<ChatFormat> format = call.chat().map(ChatAccess::format);
+            Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
+            String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
             return new Tried(
-                    new WebhookAttempt(
-                            at,
-                            clock.millis() - at,
-                            answer.status(),
-                            "",
-                            answer.text().replaceAll("\\p{Cc}+", " ")),
-                    answer.header("Retry-After"));
+                    new WebhookAttempt(at, clock.millis() - at, answer.status(), pause.isPresent() ? "webhook.chat-too-fast" : refusal,
+                            text.replaceAll("\\p{Cc}+", " ")),
+                    pause.isPresent() ? RetrySchedule.TOO_MANY_REQUESTS : answer.status(),
+                    pause.map(asked -> Long.toString(asked.toSeconds())).or(() -> answer.header("Retry-After")));
         } catch (OutboundFailure e) {
-            return new Tried(
-                    new WebhookAttempt(at, clock.millis() - at, 0, e.reason().textKey(), ""), Optional.empty());
+            return new Tried(new WebhookAttempt(at, clock.millis() - at, 0, e.reason().textKey(), ""), 0, Optional.empty());
         }
     }
 
-    private void store(Session session, Webhook webhook, MessageRows.Outgoing message, Tried tried) {
+    private void store(Session session, Webhook webhook, List<MessageRows.Outgoing> messages, Tried tried) {
+        WebhookRows rows = new WebhookRows(session);
         if (tried.attempt().succeeded()) {
-            new MessageRows(session, webhook.id())
-                    .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis());
-            new WebhookRows(session)
-                    .set(
-                            webhook.id(),
-                            "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?",
-                            clock.millis());
+            messages.forEach(message -> new MessageRows(session, webhook.id())
+                    .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
+            rows.set(webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
         } else {
-            storeFailure(session, webhook, message, tried);
+            storeFailure(session, webhook, messages, tried);
+        }
+        if (webhook.chat().isPresent()) {
+            rows.set(webhook.id(), "paused_until = GREATEST(paused_until, ?)", clock.millis() + ChatAccess.PAUSE.toMillis());
         }
     }
 
-    private void storeFailure(Session session, Webhook webhook, MessageRows.Outgoing message, Tried tried) {
+    private void storeFailure(Session session, Webhook webhook, List<MessageRows.Outgoing> failed, Tried tried) {
         long now = clock.millis();
-        int status = tried.attempt().status();
+        int status = tried.status();
         long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
         Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
         new WebhookRows(session)
@@ -141,21 +157,22 @@ class SendingMessages {
                         since,
                         now + pause.toMillis());
         MessageRows messages = new MessageRows(session, webhook.id());
-        Optional<Duration> retry = RetrySchedule.ofMessage(message.id(), message.attempts());
         if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
-            messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now);
+            failed.forEach(message -> messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
             switchOff(session, webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
-        } else if (retry.isEmpty()) {
-            messages.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
-            publish(session, webhook, WebhookFailed.Kind.GIVEN_UP);
-        } else {
-            messages.tried(
-                    message.id(),
-                    tried.attempt(),
-                    LoggedMessage.State.PENDING,
-                    now + retry.get().toMillis());
-            if (now - since >= NOTIFIED_AFTER.toMillis()) {
-                publish(session, webhook, WebhookFailed.Kind.FAILING);
+            return;
+        }
+        for (MessageRows.Outgoing message : failed) {
+            // by the first one's id, so that messages which went as one return as one
+            Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
+            if (retry.isEmpty()) {
+                messages.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
+                publish(session, webhook, WebhookFailed.Kind.GIVEN_UP);
+            } else {
+                messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now + retry.get().toMillis());
+                if (now - since >= NOTIFIED_AFTER.toMillis()) {
+                    publish(session, webhook, WebhookFailed.Kind.FAILING);
+                }
             }
         }
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.exchange.webhook;
 
+import java.util.Optional;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.organisation.grantor.Grantor;
 import java.net.URI;
 import java.sql.ResultSet;
@@ -7,8 +10,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * An address that gets signed messages. Times are milliseconds since 1970, or 0.
+ * An address that gets signed messages, or a group chat. Times are milliseconds since 1970, or 0.
  *
+ * @param url of a chat, only its beginning
  * @param types of events, like "alert.raised" or "entry.*"; empty for all
  * @param grantor in whose name it reads
  * @param eventNumber the last event that was looked at
@@ -27,11 +31,14 @@ public record Webhook(
         long failingSince,
         long deliveredAt,
         long pausedUntil,
-        long leaseUntil) {
+        long leaseUntil,
+        Optional<ChatSettings> chat) {
     /** Where its messages come from. */
     public enum Source {
         EVENTS,
-        SUBSCRIPTION
+        SUBSCRIPTION,
+        /** For a group chat. */
+        NOTIFICATIONS
     }
 
     public enum State {
@@ -64,12 +71,18 @@ public record Webhook(
     }
 
     static Webhook read(ResultSet row) throws SQLException {
+        List<String> types = row.getString("types").lines().toList();
+        String format = row.getString("chat_format");
+        Optional<ChatSettings> chat = format.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ChatSettings(ChatFormat.valueOf(format), new Language(row.getString("chat_language")),
+                        types.stream().map(NotificationTopic::valueOf).toList()));
         return new Webhook(
                 row.getString("id"),
-                Source.valueOf(row.getString("source")),
+                chat.isPresent() ? Source.NOTIFICATIONS : Source.valueOf(row.getString("source")),
                 row.getString("label"),
                 row.getString("url"),
-                row.getString("types").lines().toList(),
+                chat.isPresent() ? List.of() : types,
                 Grantor.read(row),
                 State.valueOf(row.getString("state")),
                 row.getLong("event_number"),
@@ -77,6 +90,7 @@ public record Webhook(
                 row.getLong("failing_since"),
                 row.getLong("delivered_at"),
                 row.getLong("paused_until"),
-                row.getLong("lease_until"));
+                row.getLong("lease_until"),
+                chat);
     }
 }

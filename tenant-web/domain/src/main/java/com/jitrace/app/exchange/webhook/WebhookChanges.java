@@ -46,10 +46,10 @@ class WebhookChanges {
     }
 
     /** Empty when the organisation has the most webhooks already. */
-    Optional<MessageQueue.Opened> add(SignedIn admin, WebhookForm form, long afterEvent) {
+    <T> Optional<T> add(SignedIn admin, WebhookForm form, BiFunction<Session, Grantor, T> insert) {
         Grantor grantor = grantor(admin);
         return databases.of(admin.organisation(), session -> {
-            if (Sql.of("SELECT COUNT(*) FROM webhook WHERE source = 'EVENTS' FOR UPDATE")
+            if (Sql.of("SELECT COUNT(*) FROM webhook WHERE source = 'EVENTS' OR chat_format <> '' FOR UPDATE")
                             .number(session)
                     >= ManagingWebhooks.WEBHOOKS_MAX) {
                 return Optional.empty();
@@ -59,8 +59,12 @@ class WebhookChanges {
                     admin,
                     SecurityEvent.Kind.WEBHOOK_ADDED,
                     URI.create(form.url()).getHost());
-            return Optional.of(queue.open(session, grantor, Webhook.Source.EVENTS, form, afterEvent));
+            return Optional.of(insert.apply(session, grantor));
         });
+    }
+
+    Optional<Webhook> find(SignedIn admin, String id) {
+        return databases.of(admin.organisation(), session -> queue.find(session, id));
     }
 
     /** Empty when there is no such webhook. The log names the host that it has afterwards. */

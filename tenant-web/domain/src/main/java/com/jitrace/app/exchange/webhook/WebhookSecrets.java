@@ -73,7 +73,7 @@ class WebhookSecrets {
         headers.put(
                 "webhook-signature",
                 valid(session, webhook.id()).stream()
-                        .map(secret -> signature(secret, content))
+                        .map(secret -> "v1," + hmac(secret, content))
                         .collect(Collectors.joining(" ")));
         return OutboundRequest.of(
                 "POST", URI.create(webhook.url()), headers, message.body().getBytes(StandardCharsets.UTF_8));
@@ -91,11 +91,12 @@ class WebhookSecrets {
                 .toList();
     }
 
-    private static String signature(byte[] secret, String content) {
+    /** HMAC-SHA256 in Base64. */
+    static String hmac(byte[] secret, String content) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(secret, mac.getAlgorithm()));
-            return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(content.getBytes(StandardCharsets.UTF_8)));
+            return Base64.getEncoder().encodeToString(mac.doFinal(content.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has HMAC-SHA256", e);
         }

@@ -114,6 +114,10 @@ public class Notification {
 
     /** What it says, on a page or in a mail. */
     public String sentence(Texts texts) {
+        return sentence(kind, argument, texts);
+    }
+
+    static String sentence(String kind, String argument, Texts texts) {
         String[] words = argument.split(" ", 2);
         if (kind.equals("alert.raised") || kind.equals(DAILY_ALERT)) {
             return texts.say(

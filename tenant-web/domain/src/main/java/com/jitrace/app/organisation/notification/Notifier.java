@@ -22,6 +22,10 @@ public final class Notifier implements Subscriber {
             return new Message(to, content, Optional.of(topic));
         }
 
+        public Message criticalIf(boolean critical) {
+            return new Message(to, new NewNotification(content.kind(), content.argument(), content.link(), critical), hourlyTopic);
+        }
+
         public Optional<Message> onlyIf(boolean wanted) {
             return wanted ? Optional.of(this) : Optional.empty();
         }

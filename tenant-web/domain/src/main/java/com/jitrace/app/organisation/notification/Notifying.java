@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.notification;
 
+import java.util.Optional;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Any;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.Secrets;
@@ -23,9 +26,11 @@ public class Notifying {
     private final Accounts accounts;
     private final Clock clock;
     private final Organisations organisations;
+    private final List<NotificationListener> listeners;
 
     @Inject
-    Notifying(Databases databases, Accounts accounts, Clock clock, Organisations organisations) {
+    Notifying(Databases databases, Accounts accounts, Clock clock, Organisations organisations, @Any Instance<NotificationListener> listeners) {
+        this.listeners = listeners.stream().toList();
         this.databases = databases;
         this.accounts = accounts;
         this.clock = clock;
@@ -34,12 +39,16 @@ public class Notifying {
 
     public void accounts(
             OrganisationId organisation, List<String> accountIds, StoredEvent source, NewNotification news) {
-        store(organisation, accountIds, source, account -> new Notification(account, news, clock.millis()));
+        store(organisation, accountIds, source, account -> new Notification(account, news, clock.millis()), Optional.empty());
     }
 
     /** Notifies the organisation's people with one of these roles. */
     public void roles(OrganisationId organisation, Set<Role> roles, StoredEvent source, NewNotification news) {
-        accounts(organisation, accounts.having(organisation, roles), source, news);
+        group(organisation, accounts.having(organisation, roles), source, news);
+    }
+
+    private void group(OrganisationId organisation, List<String> accountIds, StoredEvent source, NewNotification news) {
+        store(organisation, accountIds, source, account -> new Notification(account, news, clock.millis()), Optional.of(news));
     }
 
     /** The same by mail only, about something that their pages show anyway. */
@@ -48,7 +57,7 @@ public class Notifying {
                 organisation,
                 List.of(""),
                 source,
-                nobody -> new Notification(nobody, news, clock.millis()).forColleagues(roles));
+                nobody -> new Notification(nobody, news, clock.millis()).forColleagues(roles), Optional.of(news));
     }
 
     public void send(OrganisationId organisation, StoredEvent event, Notifier.Message message) {
@@ -60,14 +69,14 @@ public class Notifying {
         switch (message.to()) {
             case Addressees.Person to -> accounts(organisation, List.of(to.accountId()), source, news);
             case Addressees.Administrators() ->
-                accounts(organisation, accounts.administrators(organisation), source, news);
+                group(organisation, accounts.administrators(organisation), source, news);
             case Addressees.WithRoles to -> roles(organisation, to.roles(), source, news);
             case Addressees.ColleaguesOf to ->
                 store(
                         organisation,
                         List.of(to.accountId()),
                         source,
-                        account -> new Notification(account, news, clock.millis()).forColleagues(to.roles()));
+                        account -> new Notification(account, news, clock.millis()).forColleagues(to.roles()), Optional.of(news));
             case Addressees.InOrganisations to ->
                 to.organisations().forEach(other -> roles(other, to.roles(), source, news));
             case Addressees.AtSupplier to -> supplier(organisation, to.party(), source, news);
@@ -87,29 +96,32 @@ public class Notifying {
     private void suppliersOrAdministrators(OrganisationId supplier, StoredEvent source, NewNotification news) {
         List<String> readers = accounts.having(supplier, Set.of(Role.SUPPLIER));
         if (readers.isEmpty()) {
-            accounts(
-                    supplier,
+            group(supplier,
                     accounts.administrators(supplier),
                     source,
                     new NewNotification("supply.no-reader", news.argument(), "/console/team.xhtml"));
         } else {
-            accounts(supplier, readers, source, news);
+            group(supplier, readers, source, news);
         }
     }
 
+    /** @param forGroup what the listeners get */
     private void store(
             OrganisationId organisation,
             List<String> accountIds,
             StoredEvent event,
-            Function<String, Notification> notification) {
+            Function<String, Notification> notification,
+            Optional<NewNotification> forGroup) {
         String source = Secrets.sha256(event.type() + " " + event.key());
         databases.of(organisation, session -> {
             List<String> notified = Sql.of("SELECT account_id FROM notice WHERE source = ?", source)
                     .texts(session);
-            accountIds.stream()
-                    .filter(account -> !notified.contains(account))
-                    .forEach(account ->
-                            session.persist(notification.apply(account).from(source)));
+            List<String> others = accountIds.stream().filter(account -> !notified.contains(account)).toList();
+            others.forEach(account -> session.persist(notification.apply(account).from(source)));
+            if (accountIds.isEmpty() || !others.isEmpty()) {
+                forGroup.ifPresent(news -> NotificationTopic.of(news.kind())
+                        .ifPresent(topic -> listeners.forEach(listener -> listener.notified(topic, news, source))));
+            }
             return true;
         });
     }

@@ -28,7 +28,7 @@ class QualityNotifications {
                                 .get(
                                         "quality.told",
                                         received.supplierName() + " · " + received.about(),
-                                        page(received.notice())))
+                                        page(received.notice())).criticalIf(received.severity() == Severity.CRITICAL))
                 .on(
                         NoticeChanged.TYPE,
                         NoticeChanged.class,

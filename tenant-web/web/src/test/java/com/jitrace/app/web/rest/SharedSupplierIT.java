@@ -188,6 +188,7 @@ class SharedSupplierIT {
                 .doesNotContain("\"at\":0");
         assertThat(RIVAL.admin.list("quality-notices")).hasSize(1);
         assertThat(RIVAL.admin.get("notices").text()).containsOnlyOnce("quality.told");
+        assertThat(RIVAL.admin.get("events?type=quality.notice-received").text()).containsOnlyOnce("\"severity\":\"");
     }
 
     @Test

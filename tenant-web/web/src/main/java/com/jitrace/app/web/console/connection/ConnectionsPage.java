@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.connection;
 
+import java.util.stream.Collectors;
+import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.ResendingMessages;
@@ -88,7 +90,17 @@ public class ConnectionsPage {
                 : webhook.state().name();
     }
 
+    public boolean isChatChosen() {
+        return chosen().stream().anyMatch(webhook -> webhook.chat().isPresent());
+    }
+
     public String types(Webhook webhook) {
+        if (webhook.chat().isPresent()) {
+            ChatSettings chat = webhook.chat().get();
+            return Stream.concat(Stream.of("webhook.format." + chat.format()), chat.topics().stream().map(topic -> "webhook.topic." + topic))
+                    .map(shell::say)
+                    .collect(Collectors.joining(" · "));
+        }
         if (webhook.source() == Webhook.Source.SUBSCRIPTION) {
             return shell.say("webhook.subscription");
         }
@@ -105,7 +117,7 @@ public class ConnectionsPage {
     }
 
     public String outcome(WebhookAttempt attempt) {
-        return attempt.status() == 0
+        return !attempt.failure().isEmpty()
                 ? shell.say(attempt.failure())
                 : shell.say("webhook.answered", attempt.status(), attempt.millis());
     }

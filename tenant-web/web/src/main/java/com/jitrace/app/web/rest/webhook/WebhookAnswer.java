@@ -1,5 +1,9 @@
 package com.jitrace.app.web.rest.webhook;
 
+import java.util.Optional;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ChatFormat;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
 import java.util.List;
@@ -9,11 +13,11 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record WebhookAnswer(
         String id,
 
-        @Schema(description = "EVENTS, or SUBSCRIPTION for one of EPCIS")
+        @Schema(description = "EVENTS, SUBSCRIPTION for one of EPCIS, or NOTIFICATIONS for a chat")
         String source,
 
         String label,
-        String url,
+        @Schema(description = "Of a chat, only its beginning") String url,
         List<String> types,
 
         @Schema(description = "ON, or why it is off: OFF, GONE, FAILED, ACCESS_ENDED")
@@ -22,7 +26,10 @@ public record WebhookAnswer(
         long deliveredAt,
         long failingSince,
         long pending,
-        @Schema(description = "Messages that were given up") long failed) {
+        @Schema(description = "Messages that were given up") long failed,
+        @Schema(description = "Of a chat") Optional<ChatFormat> format,
+        Optional<List<NotificationTopic>> topics,
+        Optional<String> language) {
     static WebhookAnswer of(ListingWebhooks.Listed listed) {
         Webhook webhook = listed.webhook();
         return new WebhookAnswer(
@@ -35,6 +42,9 @@ public record WebhookAnswer(
                 webhook.deliveredAt(),
                 webhook.failingSince(),
                 listed.pending(),
-                listed.failed());
+                listed.failed(),
+webhook.chat().map(ChatSettings::format),
+webhook.chat().map(ChatSettings::topics),
+webhook.chat().map(chat -> chat.language().tag()));
     }
 }

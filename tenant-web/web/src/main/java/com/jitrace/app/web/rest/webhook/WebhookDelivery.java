@@ -25,7 +25,7 @@ public record WebhookDelivery(
             @Schema(description = "Of the answer; 0 without one")
             int status,
 
-            @Schema(description = "Why there was no answer, like outbound.timeout")
+            @Schema(description = "Why there was no answer, like outbound.timeout, or that a chat refused it")
             String failure,
 
             @Schema(description = "The first 1,024 bytes") String answer) {

@@ -1,5 +1,10 @@
 package com.jitrace.app.web.rest.webhook;
 
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatForm;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.ManagingWebhooks;
@@ -45,16 +50,40 @@ public class WebhooksResource {
             Optional<String> label,
 
             @Schema(description = "Like alert.raised or entry.*; all if none is named")
-            Optional<List<String>> types) {
+            Optional<List<String>> types,
+
+            @Schema(description = "Makes it a group chat, which gets notifications instead of events; it cannot be changed")
+            Optional<ChatFormat> format,
+
+            @Schema(description = "Of a chat; all if left out")
+            Optional<List<NotificationTopic>> topics,
+
+            @Schema(description = "Of a chat: en, which is the default, or zh-CN")
+            Optional<String> language,
+
+            @Schema(description = "Of a chat in DingTalk or Feishu that asks for signed messages")
+            Optional<String> signingSecret) {
         WebhookForm form() {
+            if (topics.isPresent() || language.isPresent() || signingSecret.isPresent()) {
+                throw Requests.wrongForm("format", "named beside topics, language or signingSecret");
+            }
             return new WebhookForm(label.orElse(""), url, types.orElse(List.of()));
+        }
+
+        ChatForm chatForm(ChatFormat service) {
+            if (!types.orElse(List.of()).isEmpty()) {
+                throw Requests.wrongForm("types", "left out for a chat, which has topics");
+            }
+            Language chosen = Language.named(language.orElse("en")).orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN"));
+            return new ChatForm(label.orElse(""), url, signingSecret.orElse(""),
+                    new ChatSettings(service, chosen, topics.orElseGet(() -> List.of(NotificationTopic.values()))));
         }
     }
 
     public record WebhookSecret(
             String id,
 
-            @Schema(description = "It cannot be shown again")
+            @Schema(description = "It cannot be shown again; empty for a chat")
             SecretText secret) {}
 
     @Schema(description = "One message, or those of a time span; without either, all that are not delivered")
@@ -88,7 +117,8 @@ public class WebhooksResource {
     @Operation(operationId = "addWebhook", summary = "Add a webhook")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response add(WebhookRequest request) {
-        return switch (managing.add(request.form())) {
+        ManagingWebhooks.Outcome outcome = request.format().map(request::chatForm).map(managing::add).orElseGet(() -> managing.add(request.form()));
+        return switch (outcome) {
             case ManagingWebhooks.Added added -> created(added.id(), added.secret());
             case ManagingWebhooks.NotSaved not -> refused(not);
         };
@@ -110,7 +140,10 @@ public class WebhooksResource {
     @APIResponseSchema(value = WebhookAnswer.class, responseCode = "200")
     public Response change(@PathParam("id") String id, WebhookRequest request) {
         requireFound(listing.find(id).isPresent());
-        return managing.change(id, request.form())
+        Optional<ManagingWebhooks.NotSaved> fault = request.format().isPresent()
+                ? managing.change(id, request.chatForm(request.format().get()))
+                : managing.change(id, request.form());
+        return fault
                 .map(WebhooksResource::refused)
                 .orElseGet(() -> Response.ok(one(id)).build());
     }
@@ -145,6 +178,9 @@ public class WebhooksResource {
     @Operation(operationId = "rotateWebhookSecret", summary = "Make a new secret")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
+        if (listing.find(id).filter(listed -> listed.webhook().chat().isPresent()).isPresent()) {
+            return refused(new ManagingWebhooks.NotSaved("", "webhook.no-own-secret"));
+        }
         return created(id, managing.rotateSecret(id).orElseThrow(Requests::notFound));
     }
 

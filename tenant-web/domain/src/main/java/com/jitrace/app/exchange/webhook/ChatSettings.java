@@ -1,0 +1,12 @@
+package com.jitrace.app.exchange.webhook;
+
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import java.util.List;
+import com.jitrace.app.text.Language;
+
+/** Which notifications a group chat gets, and how. */
+public record ChatSettings(ChatFormat format, Language language, List<NotificationTopic> topics) {
+    public ChatSettings {
+        topics = topics.stream().distinct().sorted().toList();
+    }
+}

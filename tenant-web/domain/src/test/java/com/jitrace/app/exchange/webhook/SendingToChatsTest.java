@@ -1,0 +1,241 @@
+package com.jitrace.app.exchange.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestApplication;
+import org.junit.jupiter.api.Test;
+import java.util.function.Supplier;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.account.Role;
+import java.util.Optional;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.organisation.notification.Notification;
+import com.jitrace.app.supply.quality.NoticeReceived;
+import com.jitrace.app.organisation.mail.MailSettings;
+import java.util.List;
+import com.jitrace.app.text.Language;
+import java.util.stream.IntStream;
+import com.jitrace.app.organisation.event.Events;
+import java.time.Duration;
+import com.jitrace.app.organisation.tenancy.Databases;
+import java.util.ArrayList;
+import com.jitrace.app.organisation.notification.Addressees;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.atomic.AtomicLong;
+import com.jitrace.app.supply.quality.Severity;
+
+class SendingToChatsTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Chatting").shared();
+    private static final AtomicLong KEYS = new AtomicLong();
+    private static final Addressees STAFF = Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER);
+    private static final String LINK = "/console/home.xhtml";
+
+    private final ManagingWebhooks managing = APPLICATION.the(ManagingWebhooks.class);
+    private final ListingWebhooks listing = APPLICATION.the(ListingWebhooks.class);
+    private final String site = APPLICATION.the(MailSettings.class).site();
+    private final List<TestChat> chats = new ArrayList<>();
+    private String id = "";
+
+    @AfterEach
+    void close() {
+        asAdmin(listing::all).forEach(one -> asAdmin(() -> managing.delete(one.webhook().id())));
+        chats.forEach(TestChat::close);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNotificationAppearsOnceWithItsLinkInTheChosenLanguage(ChatFormat format) {
+        TestChat chat = add(format, Language.CHINESE);
+        StoredEvent event = event();
+        for (int delivery = 0; delivery < 2; delivery++) {
+            APPLICATION.the(Notifying.class).send(BRAND.id(), event, STAFF.get("quality.told", "Kugel · L7", LINK));
+            pass(ChatAccess.PAUSE);
+        }
+        assertThat(chat.take()).containsExactly("[JiTrace] 供应商的质量通知：Kugel · L7\n" + site + LINK);
+        assertThat(states()).containsExactly(LoggedMessage.State.DELIVERED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPartnersWordsCallNobodyAndBeginNoLine(ChatFormat format) {
+        TestChat chat = add(format, Language.ENGLISH);
+        tell("<!channel> <@all>\n<at user_id=\"all\"></at> &lt;");
+        APPLICATION.sendWebhooks();
+        String text = chat.take().getFirst();
+        assertThat(text).doesNotContain("<").hasLineCount(2).contains(format == ChatFormat.SLACK ? "&amp;lt;" : "＜@all>");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRefusedMessageIsLoggedWithoutTheAddressAndSentAfterTheRepair(ChatFormat format) {
+        TestChat chat = add(format, Language.ENGLISH);
+        chat.token = "the-robot-was-replaced";
+        tell("L8");
+        APPLICATION.sendWebhooks();
+        WebhookAttempt refused = log().getFirst().attempts().getFirst();
+        assertThat(refused.succeeded()).isFalse();
+        assertThat(refused.answer()).contains("…").doesNotContain(TestChat.TOKEN);
+        assertThat(states()).containsExactly(LoggedMessage.State.PENDING);
+
+        APPLICATION.clock().move(Duration.ofHours(2));
+        assertThat(asAdmin(() -> managing.change(id, form(chat, chat.url(), Language.ENGLISH)))).isEmpty();
+        APPLICATION.sendWebhooks();
+        assertThat(chat.take()).singleElement().asString().contains("L8");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServiceThatSaysTooFastIsLeftAloneAndThenGetsEverything(ChatFormat format) {
+        TestChat chat = add(format, Language.ENGLISH);
+        chat.tooFast = true;
+        tell("first");
+        APPLICATION.sendWebhooks();
+        chat.tooFast = false;
+        tell("second");
+        pass(Duration.ofMinutes(format == ChatFormat.DINGTALK ? 10 : 1).minusSeconds(1));
+        assertThat(chat.calls()).isEqualTo(1);
+        pass(Duration.ofSeconds(1));
+        assertThat(chat.take()).singleElement().asString().contains("first", "second");
+    }
+
+    @Test
+    void aBacklogIsMergedInItsOrderAndPaced() {
+        TestChat chat = add(ChatFormat.WECOM, Language.CHINESE);
+        List<String> lots = IntStream.range(0, 40).mapToObj(lot -> "批号<" + lot + "号").toList();
+        lots.forEach(SendingToChatsTest::tell);
+        APPLICATION.sendWebhooks();
+        pass(ChatAccess.PAUSE.minusMillis(1));
+        assertThat(chat.calls()).isEqualTo(1);
+        for (int turn = 0; turn < 4; turn++) {
+            pass(ChatAccess.PAUSE);
+        }
+        List<String> messages = chat.take();
+        assertThat(messages).hasSizeBetween(2, 4).hasSize(chat.calls());
+        assertThat(String.join("", messages).replace('＜', '<')).containsSubsequence(lots);
+        assertThat(states()).hasSize(40).containsOnly(LoggedMessage.State.DELIVERED);
+    }
+
+    @Test
+    void onlyChosenTopicsForGroupsOfThisOrganisationAreSent() {
+        TestChat all = add(ChatFormat.SLACK, Language.ENGLISH);
+        TestChat supply = new TestChat(ChatFormat.WECOM, APPLICATION.clock());
+        chats.add(supply);
+        asAdmin(() -> managing.add(new ChatForm("", supply.url(), "", new ChatSettings(ChatFormat.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
+        send(Addressees.person(BRAND.person(Role.BRAND_ADMIN).accountId()).get("quality.answered", "personal", LINK));
+        send(STAFF.get("security.end", "security", LINK));
+        send(STAFF.get("ownkey.lost", "", LINK));
+        send(STAFF.get(Notification.DAILY_ALERT, "COPIED_CODE daily", LINK));
+        APPLICATION.the(Notifying.class).send(TestOrganisation.operator(APPLICATION).id(), event(), STAFF.get("quality.told", "foreign", LINK));
+        tell("quality");
+        send(STAFF.get("despatch.differs", "DN-1", LINK));
+        APPLICATION.sendWebhooks();
+        assertThat(log()).extracting(LoggedMessage::type).containsExactly("despatch.differs", "quality.told");
+        assertThat(all.take()).hasSize(1);
+        assertThat(supply.take()).containsExactly("[JiTrace] Goods and data of despatch DN-1 differ.\n" + site + LINK);
+    }
+
+    @Test
+    void aCriticalNoticeSaysSoAndAnOlderEventHasNoSeverity() {
+        TestChat chat = add(ChatFormat.FEISHU, Language.ENGLISH);
+        APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
+            APPLICATION.the(Events.class).publish(session, new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
+            APPLICATION.the(Events.class).publish(session, new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
+            return true;
+        });
+        APPLICATION.deliverEvents();
+        APPLICATION.sendWebhooks();
+        pass(ChatAccess.PAUSE);
+        assertThat(String.join("\n", chat.take()))
+                .contains("[JiTrace] Critical: Quality notice from a supplier: Kugel · L9", "[JiTrace] Quality notice from a supplier: Kugel · L10");
+    }
+
+    @Test
+    void whatComesWhileItIsOffIsSentAfterwards() {
+        TestChat chat = add(ChatFormat.TEAMS, Language.ENGLISH);
+        asAdmin(() -> managing.switchOff(id));
+        tell("L11");
+        pass(Duration.ofMinutes(1));
+        assertThat(chat.calls()).isZero();
+        asAdmin(() -> managing.switchOn(id));
+        APPLICATION.sendWebhooks();
+        assertThat(chat.take()).singleElement().asString().contains("L11");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DINGTALK", "FEISHU"})
+    void aChangeKeepsAddressAndSecretUnlessTheAddressIsNew(ChatFormat format) {
+        TestChat chat = add(format, Language.ENGLISH);
+        ChatSettings chinese = form(chat, "", Language.CHINESE).settings();
+        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", "", "", chinese)))).isEmpty();
+        assertThat(test().succeeded()).isTrue();
+        assertThat(chat.take()).singleElement().asString().contains("测试消息", site + "/console/connections.xhtml?id=" + id);
+
+        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", chat.url(), "", chinese)))).isEmpty();
+        assertThat(test()).satisfies(attempt -> {
+            assertThat(attempt.status()).isEqualTo(200);
+            assertThat(attempt.failure()).isEqualTo("webhook.chat-refused");
+            assertThat(attempt.answer()).contains("sign");
+        });
+    }
+
+    @Test
+    void theDatabaseHoldsNeitherAddressNorSecretInClear() {
+        add(ChatFormat.DINGTALK, Language.ENGLISH);
+        String stored = APPLICATION.the(Databases.class).of(BRAND.id(), Sql.of(
+                        "SELECT CONCAT_WS(' ', label, url, types, CONVERT(CONVERT(chat_wrapped_access USING latin1) USING utf8mb4) COLLATE utf8mb4_unicode_ci) FROM webhook WHERE id = ?", id)::texts)
+                .getFirst();
+        assertThat(stored).contains("127.0.0.1").doesNotContain(TestChat.TOKEN, TestChat.SECRET, "robot");
+    }
+
+    private TestChat add(ChatFormat format, Language language) {
+        TestChat chat = new TestChat(format, APPLICATION.clock());
+        chats.add(chat);
+        id = ((ManagingWebhooks.Added) asAdmin(() -> managing.add(form(chat, chat.url(), language)))).id();
+        return chat;
+    }
+
+    private static ChatForm form(TestChat chat, String url, Language language) {
+        return new ChatForm("", url, chat.format.signs() ? TestChat.SECRET : "",
+                new ChatSettings(chat.format, language, List.of(NotificationTopic.values())));
+    }
+
+    private WebhookAttempt test() {
+        return asAdmin(() -> APPLICATION.the(ResendingMessages.class).test(id)).orElseThrow();
+    }
+
+    private List<LoggedMessage> log() {
+        return asAdmin(() -> listing.log(id, Optional.empty(), 0));
+    }
+
+    private List<LoggedMessage.State> states() {
+        return log().stream().map(LoggedMessage::state).toList();
+    }
+
+    private static void tell(String about) {
+        send(STAFF.get("quality.told", about, LINK));
+    }
+
+    private static void send(Notifier.Message message) {
+        APPLICATION.the(Notifying.class).send(BRAND.id(), event(), message);
+    }
+
+    private static StoredEvent event() {
+        return new StoredEvent(0, "chat.test", Long.toString(KEYS.incrementAndGet()), 0, "{}");
+    }
+
+    private static void pass(Duration time) {
+        APPLICATION.clock().move(time);
+        APPLICATION.the(DueWebhooks.class).run(BRAND.id());
+        APPLICATION.sendWebhooks();
+    }
+
+    private static <T> T asAdmin(Supplier<T> work) {
+        return BRAND.as(Role.BRAND_ADMIN, work);
+    }
+}

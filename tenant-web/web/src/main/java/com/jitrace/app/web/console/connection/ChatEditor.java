@@ -1,0 +1,144 @@
+package com.jitrace.app.web.console.connection;
+
+import com.jitrace.app.exchange.webhook.Webhook;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.annotation.PostConstruct;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import jakarta.inject.Named;
+import java.util.Map;
+import com.jitrace.app.exchange.webhook.ManagingWebhooks;
+import java.util.List;
+import com.jitrace.app.text.Language;
+import jakarta.inject.Inject;
+import com.jitrace.app.web.console.layout.Here;
+import java.util.EnumMap;
+import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatForm;
+
+/** Adds or changes a webhook that is a group chat. Its stored address and secret never come back into the form. */
+@Named
+@RequestScoped
+public class ChatEditor {
+    private String format = "";
+    private String label = "";
+    private String url = "";
+    private String signingSecret = "";
+    private String language = "";
+    private final Map<NotificationTopic, Boolean> topics = new EnumMap<>(NotificationTopic.class);
+
+    private final ManagingWebhooks managing;
+    private final ConnectionsPage page;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    ChatEditor(ManagingWebhooks managing, ConnectionsPage page, Here here, Shell shell) {
+        this.managing = managing;
+        this.page = page;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        language = shell.text().language().tag();
+        allTopics().forEach(topic -> topics.put(topic, topic != NotificationTopic.ADMINISTRATION));
+        for (Webhook webhook : page.chosen()) {
+            label = webhook.label();
+            webhook.chat().ifPresent(chat -> {
+                format = chat.format().name();
+                language = chat.language().tag();
+                topics.replaceAll((topic, usual) -> chat.topics().contains(topic));
+            });
+        }
+    }
+
+    public List<ChatFormat> formats() {
+        return List.of(ChatFormat.values());
+    }
+
+    public List<NotificationTopic> allTopics() {
+        return List.of(NotificationTopic.values());
+    }
+
+    public List<Language> languages() {
+        return Language.CONSOLE;
+    }
+
+    /** For a new chat, whose service is not chosen yet, and for one that can have a secret. */
+    public boolean isSecretAsked() {
+        return page.chosen().stream().flatMap(webhook -> webhook.chat().stream()).allMatch(chat -> chat.format().signs());
+    }
+
+    public @Nullable String save() {
+        Optional<ChatFormat> service = formats().stream().filter(one -> one.name().equals(format)).findFirst();
+        if (service.isEmpty()) {
+            return shell.refuseAt("format", shell.say("webhook.no-format"));
+        }
+        ChatForm form = new ChatForm(label, url, signingSecret, new ChatSettings(
+                service.get(),
+                Language.named(language).orElse(Language.ENGLISH),
+                allTopics().stream().filter(topic -> topics.getOrDefault(topic, false)).toList()));
+        String id = here.text("id");
+        if (!id.isEmpty()) {
+            Optional<ManagingWebhooks.NotSaved> fault = managing.change(id, form);
+            return fault.isPresent() ? refuse(fault.get()) : shell.go("connections?id=" + id, "webhook.chat-saved");
+        }
+        return switch (managing.add(form)) {
+            case ManagingWebhooks.NotSaved not -> refuse(not);
+            case ManagingWebhooks.Added added -> shell.go("connections?id=" + added.id(), "webhook.chat-saved");
+        };
+    }
+
+    private @Nullable String refuse(ManagingWebhooks.NotSaved not) {
+        return shell.refuseAt(not.field(), shell.say(not.code()));
+    }
+
+    public Map<NotificationTopic, Boolean> getTopics() {
+        return topics;
+    }
+
+    public String getFormat() {
+        return format;
+    }
+
+    public void setFormat(@Nullable String format) {
+        this.format = format == null ? "" : format;
+    }
+
+    public String getLabel() {
+        return label;
+    }
+
+    public void setLabel(@Nullable String label) {
+        this.label = label == null ? "" : label;
+    }
+
+    public String getUrl() {
+        return url;
+    }
+
+    public void setUrl(@Nullable String url) {
+        this.url = url == null ? "" : url;
+    }
+
+    public String getSigningSecret() {
+        return signingSecret;
+    }
+
+    public void setSigningSecret(@Nullable String signingSecret) {
+        this.signingSecret = signingSecret == null ? "" : signingSecret;
+    }
+
+    public String getLanguage() {
+        return language;
+    }
+
+    public void setLanguage(@Nullable String language) {
+        this.language = language == null ? "" : language;
+    }
+}
