@@ -1,10 +1,9 @@
 package com.jitrace.testkit;
 
-import java.util.HashSet;
-import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.IndustryPack;
@@ -22,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -231,7 +231,8 @@ public final class FakePlatform {
 
     /** The reasons beside the verdict, in the form of {@link #check}. */
     public List<String> reasons() {
-        return reader.findings(calls.findings(() -> pack.verdictReasons(item(), new Circumstances(Circumstances.Checkpoint.NONE, Set.of(), files))));
+        return reader.findings(calls.findings(
+                () -> pack.verdictReasons(item(), new Circumstances(Circumstances.Checkpoint.NONE, Set.of(), files))));
     }
 
     /** The consumer's page as lines: "# Title", "Label: value", "cell | cell". */

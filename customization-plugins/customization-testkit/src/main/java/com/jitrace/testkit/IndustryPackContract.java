@@ -1,13 +1,10 @@
 package com.jitrace.testkit;
 
-import com.jitrace.spi.packfile.PackFileValidator;
-import com.jitrace.spi.packfile.PackFileReader;
-import java.util.Set;
-import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
@@ -19,11 +16,14 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Values;
 import com.jitrace.spi.contract.ProductContract;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.PackFileValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -126,8 +126,11 @@ public abstract class IndustryPackContract extends ProductContract {
 
     @Test
     void aBrandCanCopyTheTemplate() {
-        pack().template().map(PackFileReader::readTrusted).ifPresent(file ->
-                assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND)).as("faults of the template").isEmpty());
+        pack().template()
+                .map(PackFileReader::readTrusted)
+                .ifPresent(file -> assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND))
+                        .as("faults of the template")
+                        .isEmpty());
     }
 
     /** Even required values can be absent: goods may be older than the pack, or than its present version. */

@@ -1,9 +1,9 @@
 package com.jitrace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.spi.Circumstances;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.IndustryPack;
@@ -96,7 +96,9 @@ class IndustryPackContractTest extends IndustryPackContract {
         FakePlatform platform = new FakePlatform(new Tea() {
                     @Override
                     public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances asked) {
-                        return List.of(Finding.note("said", step.name() + " " + asked.checkpoint() + " " + asked.markets() + asked.files()));
+                        return List.of(Finding.note(
+                                "said",
+                                step.name() + " " + asked.checkpoint() + " " + asked.markets() + asked.files()));
                     }
 
                     @Override

@@ -1,10 +1,10 @@
 package com.jitrace.pack.battery;
 
-import com.jitrace.spi.packfile.BundledFile;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
+import com.jitrace.spi.packfile.BundledFile;
 
 /** The attributes and business steps of pack.json that the Java code names, and the kinds of values in the passport. */
 final class BatteryFields {

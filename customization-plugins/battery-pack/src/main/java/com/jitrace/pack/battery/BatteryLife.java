@@ -14,7 +14,10 @@ import java.util.List;
 /** What the business steps of one battery mean for its passport and its brand. */
 record BatteryLife(ItemContext item) {
     List<Finding> check(ProcessStep step) {
-        return step.is(REPURPOSE) && !step.values().has(SUCCESSOR) && item.last(RECYCLE.id()).isEmpty() && new PassportDuty(item).applies()
+        return step.is(REPURPOSE)
+                        && !step.values().has(SUCCESSOR)
+                        && item.last(RECYCLE.id()).isEmpty()
+                        && new PassportDuty(item).applies()
                 ? List.of(Finding.warn("rule.successor"))
                 : List.of();
     }

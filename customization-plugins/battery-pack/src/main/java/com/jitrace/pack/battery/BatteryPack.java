@@ -1,7 +1,5 @@
 package com.jitrace.pack.battery;
 
-import com.jitrace.spi.packfile.JarPack;
-import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.battery.BatteryFields.CADMIUM;
 import static com.jitrace.pack.battery.BatteryFields.CAPACITY;
 import static com.jitrace.pack.battery.BatteryFields.CATEGORY;
@@ -15,6 +13,7 @@ import static com.jitrace.pack.battery.BatteryFields.REPURPOSE;
 import static com.jitrace.pack.battery.BatteryFields.SUCCESSOR;
 
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.DocumentValue;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
@@ -28,6 +27,7 @@ import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.JarPack;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -101,7 +101,9 @@ public class BatteryPack extends JarPack {
 
     @Override
     public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
-        return joined(super.checkStep(step, item, circumstances), step.is(Act.RELEASE) ? new PassportDuty(item).atRelease() : new BatteryLife(item).check(step));
+        return joined(
+                super.checkStep(step, item, circumstances),
+                step.is(Act.RELEASE) ? new PassportDuty(item).atRelease() : new BatteryLife(item).check(step));
     }
 
     @Override
@@ -111,7 +113,9 @@ public class BatteryPack extends JarPack {
 
     @Override
     public List<Finding> verdictReasons(ItemContext item, Circumstances circumstances) {
-        return joined(super.verdictReasons(item, circumstances), new PassportDuty(item).isUnmet() ? List.of(Finding.warn("reason.incomplete")) : List.of());
+        return joined(
+                super.verdictReasons(item, circumstances),
+                new PassportDuty(item).isUnmet() ? List.of(Finding.warn("reason.incomplete")) : List.of());
     }
 
     @Override

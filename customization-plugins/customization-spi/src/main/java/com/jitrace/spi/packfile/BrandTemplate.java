@@ -1,21 +1,21 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.Values;
-import com.jitrace.spi.ValueType;
-import java.util.stream.Stream;
-import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.Phrase;
-import com.jitrace.spi.PackTexts;
-import java.util.Optional;
-import com.jitrace.spi.MessageBundle;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
 import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.MessageBundle;
+import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.Phrase;
+import com.jitrace.spi.ProductAttribute;
+import com.jitrace.spi.ValueType;
+import com.jitrace.spi.Values;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.ArrayList;
+import java.util.stream.Stream;
 
 /**
  * Makes a file that a brand can copy from a jar's file. Its ids begin with the pack's, so that several templates fit into one brand's file. That file
@@ -45,7 +45,9 @@ final class BrandTemplate {
                         .filter(field -> field.target() != FieldDefinition.Target.SETTING)
                         .map(field -> field(field, false))
                         .toList(),
-                file.files().stream().map(kind -> new FileKind(prefix + kind.id(), label(kind.label()), kind.closed())).toList(),
+                file.files().stream()
+                        .map(kind -> new FileKind(prefix + kind.id(), label(kind.label()), kind.closed()))
+                        .toList(),
                 file.steps().stream().map(this::step).toList(),
                 file.rules().stream().flatMap(rule -> rule(rule).stream()).toList(),
                 file.page().stream().map(this::fact).toList());
@@ -56,12 +58,16 @@ final class BrandTemplate {
         return new FieldDefinition(
                 prefix + field.id(),
                 field.target(),
-                field.type() instanceof ValueType.Text text && !field.file() ? ValueType.Text.upTo(text.charsMax()) : field.type(),
+                field.type() instanceof ValueType.Text text && !field.file()
+                        ? ValueType.Text.upTo(text.charsMax())
+                        : field.type(),
                 field.file(),
                 label(field.label()),
                 text(texts -> texts.help(attribute).orElse("")),
                 field.unit(),
-                field.choices().stream().collect(Collectors.toMap(value -> value, value -> text(texts -> texts.choice(attribute, value)))),
+                field.choices().stream()
+                        .collect(Collectors.toMap(
+                                value -> value, value -> text(texts -> texts.choice(attribute, value)))),
                 mayBeRequired && field.required(),
                 field.closed(),
                 operand(field.min()),
@@ -74,7 +80,9 @@ final class BrandTemplate {
                 step.isOfPlatform() ? LocalizedText.EMPTY : label(step.label()),
                 step.afterSale(),
                 step.endedBy().stream().map(this::stepName).toList(),
-                step.fields().stream().map(field -> field(field, !step.isOfPlatform())).toList(),
+                step.fields().stream()
+                        .map(field -> field(field, !step.isOfPlatform()))
+                        .toList(),
                 step.closed());
     }
 
@@ -88,11 +96,15 @@ final class BrandTemplate {
         return Optional.of(new RuleDefinition(
                 prefix + rule.id(),
                 rule.at().stream().map(this::stepName).toList(),
-                Stream.concat(productRow(rule).stream(), rows(rule.when()).stream()).toList(),
+                Stream.concat(productRow(rule).stream(), rows(rule.when()).stream())
+                        .toList(),
                 require,
                 rule.effect(),
                 sentence(rule),
-                rule.arguments().stream().filter(name -> !isSetting(name)).map(this::fact).toList()));
+                rule.arguments().stream()
+                        .filter(name -> !isSetting(name))
+                        .map(this::fact)
+                        .toList()));
     }
 
     /** Asks for the first product field, unless the rule needs a value in one anyway. */
@@ -135,9 +147,10 @@ final class BrandTemplate {
         List<Phrase> arguments = new ArrayList<>();
         int kept = 0;
         for (String name : rule.arguments()) {
-            arguments.add(isSetting(name)
-                    ? Phrase.value(source.attribute(known(name).field().orElseThrow()), defaults)
-                    : new Phrase.Plain("{" + kept++ + "}"));
+            arguments.add(
+                    isSetting(name)
+                            ? Phrase.value(source.attribute(known(name).field().orElseThrow()), defaults)
+                            : new Phrase.Plain("{" + kept++ + "}"));
         }
         return text(texts -> texts.say(new Phrase.Key(source.code(rule), arguments)));
     }
@@ -157,7 +170,13 @@ final class BrandTemplate {
     private String fact(String name) {
         Fact fact = known(name);
         boolean own = fact.field().isPresent() || fact.scope() == Fact.Scope.FILE;
-        return new Fact(fact.scope(), stepName(fact.step()), own ? prefix + fact.key() : fact.key(), fact.type(), fact.field()).name();
+        return new Fact(
+                        fact.scope(),
+                        stepName(fact.step()),
+                        own ? prefix + fact.key() : fact.key(),
+                        fact.type(),
+                        fact.field())
+                .name();
     }
 
     private String stepName(String name) {

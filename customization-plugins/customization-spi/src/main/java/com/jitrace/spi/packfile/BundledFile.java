@@ -1,16 +1,16 @@
 package com.jitrace.spi.packfile;
 
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Values;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import com.jitrace.spi.ProductAttribute;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.spi.ItemContext;
-import java.io.InputStream;
-import java.io.IOException;
 import java.util.HashMap;
-import com.jitrace.spi.BusinessStep;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The file {@code pack.json} in a pack's jar. Each name, label and text in it is a key of the pack's bundle, and a rule's text is also the code of its
@@ -56,7 +56,8 @@ public final class BundledFile {
         }
         settingDefaults.forEach((id, value) -> {
             if (file.field(id)
-                    .filter(field -> field.target() == FieldDefinition.Target.SETTING && field.type().check(id, value).isEmpty())
+                    .filter(field -> field.target() == FieldDefinition.Target.SETTING
+                            && field.type().check(id, value).isEmpty())
                     .isEmpty()) {
                 throw new IllegalArgumentException(NAME + " has no setting " + id + " that takes " + value);
             }
@@ -91,6 +92,15 @@ public final class BundledFile {
     ItemContext withDefaults(ItemContext item) {
         Map<String, String> settings = new HashMap<>(settingDefaults.byId());
         settings.putAll(item.settings().byId());
-        return new ItemContext(item.product(), item.lot(), item.status(), item.flags(), item.steps(), item.passport(), new Values(settings), item.now(), item.today());
+        return new ItemContext(
+                item.product(),
+                item.lot(),
+                item.status(),
+                item.flags(),
+                item.steps(),
+                item.passport(),
+                new Values(settings),
+                item.now(),
+                item.today());
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Locale;
-import java.util.List;
 import com.jitrace.spi.ItemContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that a rule can ask about.

@@ -1,10 +1,10 @@
 package com.jitrace.spi.packfile;
 
 import com.jitrace.spi.ValueType;
+import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.Locale;
-import java.math.BigDecimal;
 
 /** The values of a fact, and how they are compared. */
 public enum FactType {
@@ -49,7 +49,8 @@ public enum FactType {
     /** Whether the text has the form of such a value. */
     boolean isValue(String text) {
         return switch (this) {
-            case TEXT, CHOICE -> !text.isEmpty() && FieldDefinition.ANY_TEXT.check("", text).isEmpty();
+            case TEXT, CHOICE ->
+                !text.isEmpty() && FieldDefinition.ANY_TEXT.check("", text).isEmpty();
             case NUMBER -> DECIMAL.matcher(text).matches();
             case DAY -> FieldDefinition.ANY_DAY.check("", text).isEmpty();
             case YES_NO -> text.equals("yes") || text.equals("no");

@@ -1,23 +1,24 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.Values;
-import java.math.RoundingMode;
-import com.jitrace.spi.ProcessStep;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import com.jitrace.spi.ItemContext;
-import java.util.HashMap;
-import java.time.Duration;
-import com.jitrace.spi.Circumstances;
-import java.time.temporal.ChronoUnit;
-import java.math.BigDecimal;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.Values;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** The values of the facts for one item and, except beside a verdict, the step that is being recorded. */
 final class FactValues {
-    private static final BigDecimal DAY_MILLIS = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
+    private static final BigDecimal DAY_MILLIS =
+            BigDecimal.valueOf(Duration.ofDays(1).toMillis());
     private static final int DAY_DECIMALS = 9;
 
     private final PackFile file;
@@ -110,14 +111,17 @@ final class FactValues {
             case "region" -> text(one.region());
             case "by-brand" -> truth(one.by().isBrand());
             case "to-brand" -> truth(one.to().filter(ProcessStep.Party::isBrand).isPresent());
-            case "same-party" -> step.map(present -> truth(present.by().id().equals(one.by().id()))).orElse(List.of());
+            case "same-party" ->
+                step.map(present -> truth(present.by().id().equals(one.by().id())))
+                        .orElse(List.of());
             case "days" -> text(daysSince(one).toPlainString());
             default -> value(one.values(), key);
         };
     }
 
     private BigDecimal daysSince(ProcessStep earlier) {
-        long millis = Duration.between(earlier.at(), step.map(ProcessStep::at).orElse(item.now())).toMillis();
+        long millis = Duration.between(earlier.at(), step.map(ProcessStep::at).orElse(item.now()))
+                .toMillis();
         return BigDecimal.valueOf(millis).divide(DAY_MILLIS, DAY_DECIMALS, RoundingMode.HALF_UP);
     }
 
@@ -152,7 +156,8 @@ final class FactValues {
                         .filter(to -> to.isBrand()
                                 || item.steps().stream()
                                         .map(earlier -> earlier.by().id())
-                                        .takeWhile(party -> !party.equals(one.by().id()))
+                                        .takeWhile(
+                                                party -> !party.equals(one.by().id()))
                                         .anyMatch(to.id()::equals))
                         .isPresent();
     }

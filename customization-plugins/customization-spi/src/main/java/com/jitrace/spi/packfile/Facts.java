@@ -1,11 +1,11 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
 import com.jitrace.spi.Act;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The facts that the rules of one pack file can name. */
 public final class Facts {

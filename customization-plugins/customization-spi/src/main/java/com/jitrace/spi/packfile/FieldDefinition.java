@@ -1,12 +1,12 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.ValueType;
-import com.jitrace.spi.Unit;
 import com.jitrace.spi.ProductAttribute;
-import java.util.Optional;
-import java.util.Map;
+import com.jitrace.spi.Unit;
+import com.jitrace.spi.ValueType;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A field of a product, a lot, a step or the pack's settings.

@@ -1,17 +1,17 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Unit;
-import java.util.Set;
-import java.util.Map;
-import java.util.Locale;
-import java.time.LocalDate;
-import java.util.List;
-import jakarta.json.JsonValue;
+import com.jitrace.spi.ValueType;
 import jakarta.json.JsonObject;
-import java.util.HashMap;
-import java.util.function.Function;
+import jakarta.json.JsonValue;
 import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Reads and writes the fields of a pack file. */
 final class FieldJson {
@@ -40,8 +40,22 @@ final class FieldJson {
 
     private static FieldDefinition read(JsonPlace field, FieldDefinition.Target target) {
         field.allowOnly(
-                "id", "of", "type", "label", "help", "unit", "unitCode", "choices", "required", "closed", "min", "max",
-                "range", "decimals", "length", "pattern");
+                "id",
+                "of",
+                "type",
+                "label",
+                "help",
+                "unit",
+                "unitCode",
+                "choices",
+                "required",
+                "closed",
+                "min",
+                "max",
+                "range",
+                "decimals",
+                "length",
+                "pattern");
         Map<String, LocalizedText> choiceLabels = new HashMap<>();
         for (JsonPlace choice : field.list("choices", Function.identity())) {
             if (choice.value() instanceof JsonObject) {
@@ -139,8 +153,9 @@ final class FieldJson {
             writeType(field, json);
         }
         json.localized("label", field.label()).localized("help", field.help());
-        field.unit().ifPresent(unit -> json.text("unit", unit.symbol())
-                .text("unitCode", unit.code().equals(FieldDefinition.ANY_UNIT) ? "" : unit.code()));
+        field.unit()
+                .ifPresent(unit -> json.text("unit", unit.symbol())
+                        .text("unitCode", unit.code().equals(FieldDefinition.ANY_UNIT) ? "" : unit.code()));
         return json.flag("required", field.required())
                 .flag("closed", field.closed())
                 .operand("min", field.min())
@@ -154,25 +169,43 @@ final class FieldJson {
             case ValueType.Text text ->
                 json.text("type", "text")
                         .number("length", text.charsMax(), FieldDefinition.ANY_TEXT.charsMax())
-                        .text("pattern", text.pattern().equals(FieldDefinition.ANY_TEXT.pattern()) ? "" : text.pattern());
+                        .text(
+                                "pattern",
+                                text.pattern().equals(FieldDefinition.ANY_TEXT.pattern()) ? "" : text.pattern());
             case ValueType.Decimal number ->
                 json.text("type", "number")
-                        .texts("range", number.min().equals(FieldDefinition.ANY_NUMBER.min()) && number.max().equals(FieldDefinition.ANY_NUMBER.max())
-                                ? List.of()
-                                : List.of(number.min().toPlainString(), number.max().toPlainString()))
+                        .texts(
+                                "range",
+                                number.min().equals(FieldDefinition.ANY_NUMBER.min())
+                                                && number.max().equals(FieldDefinition.ANY_NUMBER.max())
+                                        ? List.of()
+                                        : List.of(
+                                                number.min().toPlainString(),
+                                                number.max().toPlainString()))
                         .number("decimals", number.decimals(), FieldDefinition.ANY_NUMBER.decimals());
             case ValueType.WholeNumber number ->
                 json.text("type", "whole-number")
                         .texts("range", List.of(String.valueOf(number.min()), String.valueOf(number.max())));
             case ValueType.Day day ->
                 json.text("type", "day")
-                        .texts("range", day.equals(FieldDefinition.ANY_DAY) ? List.of() : List.of(day.min().toString(), day.max().toString()));
+                        .texts(
+                                "range",
+                                day.equals(FieldDefinition.ANY_DAY)
+                                        ? List.of()
+                                        : List.of(
+                                                day.min().toString(), day.max().toString()));
             case ValueType.YesNo truth -> json.text("type", "yes-no");
             case ValueType.Choice choice ->
                 json.text("type", "choice")
-                        .list("choices", choice.ids(), value -> field.choiceLabels().containsKey(value)
-                                ? new JsonMembers().text("value", value).localized("label", field.choiceLabel(value)).build()
-                                : JsonMembers.of(value));
+                        .list(
+                                "choices",
+                                choice.ids(),
+                                value -> field.choiceLabels().containsKey(value)
+                                        ? new JsonMembers()
+                                                .text("value", value)
+                                                .localized("label", field.choiceLabel(value))
+                                                .build()
+                                        : JsonMembers.of(value));
         }
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.spi.packfile;
 
-
 /**
  * A kind of file that belongs to items, a lot or a heat, such as a certificate.
  *

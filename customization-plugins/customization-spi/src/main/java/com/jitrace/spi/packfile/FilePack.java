@@ -1,31 +1,32 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.ValueType;
-import java.math.RoundingMode;
-import java.util.stream.Collectors;
-import java.math.BigDecimal;
-import java.util.stream.Stream;
-import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.Phrase;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.time.LocalDate;
-import java.util.List;
-import com.jitrace.spi.ItemContext;
-import com.jitrace.spi.IndustryPack;
-import java.util.HashMap;
-import com.jitrace.spi.Finding;
-import com.jitrace.spi.Circumstances;
-import com.jitrace.spi.BusinessStep;
-import java.util.ArrayList;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.Finding;
+import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.Phrase;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.ProductAttribute;
+import com.jitrace.spi.ValueType;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The pack that a sound {@link PackFile} describes. It runs no code of the file's author, so its time is bounded. */
 public final class FilePack implements IndustryPack {
     private static final String ARGUMENT = "\\{[0-9]}";
-    private static final ProductAttribute ANY_YES_NO = ProductAttribute.optional("truth", "truth", new ValueType.YesNo());
+    private static final ProductAttribute ANY_YES_NO =
+            ProductAttribute.optional("truth", "truth", new ValueType.YesNo());
 
     private final String id;
     private final String version;
@@ -50,7 +51,9 @@ public final class FilePack implements IndustryPack {
         this.file = file;
         this.facts = file.facts();
         for (RuleDefinition rule : file.rules()) {
-            rule.at().forEach(point -> rulesAt.computeIfAbsent(point, first -> new ArrayList<>()).add(rule));
+            rule.at()
+                    .forEach(point -> rulesAt.computeIfAbsent(point, first -> new ArrayList<>())
+                            .add(rule));
         }
     }
 
@@ -106,7 +109,10 @@ public final class FilePack implements IndustryPack {
     }
 
     private List<ProductAttribute> attributes(FieldDefinition.Target target) {
-        return file.fields().stream().filter(field -> field.target() == target).map(this::attribute).toList();
+        return file.fields().stream()
+                .filter(field -> field.target() == target)
+                .map(this::attribute)
+                .toList();
     }
 
     private List<ProductAttribute> attributes(StepDefinition step) {
@@ -139,7 +145,9 @@ public final class FilePack implements IndustryPack {
             if (!field.help().isEmpty()) {
                 texts.put(key + ".help", field.help().in(language));
             }
-            field.choices().forEach(value -> texts.put(key + "." + value, field.choiceLabel(value).in(language)));
+            field.choices()
+                    .forEach(value -> texts.put(
+                            key + "." + value, field.choiceLabel(value).in(language)));
         }
         file.steps().forEach(step -> texts.put(labelKey(step), step.label().in(language)));
         for (RuleDefinition rule : file.rules()) {
@@ -202,7 +210,11 @@ public final class FilePack implements IndustryPack {
                 .filter(values::fires)
                 .map(rule -> new Finding(
                         rule.effect(),
-                        new Phrase.Key(code(rule), rule.arguments().stream().map(name -> argument(name, values)).toList())))
+                        new Phrase.Key(
+                                code(rule),
+                                rule.arguments().stream()
+                                        .map(name -> argument(name, values))
+                                        .toList())))
                 .distinct()
                 .toList();
     }

@@ -1,17 +1,17 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.ProcessStep;
-import java.util.Optional;
-import java.util.List;
-import com.jitrace.spi.ItemContext;
-import com.jitrace.spi.IndustryPack;
-import com.jitrace.spi.Finding;
-import java.util.Comparator;
-import com.jitrace.spi.Circumstances;
-import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.Finding;
+import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.ProductAttribute;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A pack whose fields, steps and simple rules are in a {@link BundledFile}. For a rule that needs Java, override the {@code checkStep} or
@@ -83,7 +83,8 @@ public abstract class JarPack implements IndustryPack {
     protected static List<Finding> joined(List<Finding> first, List<Finding> second, String... lastCodes) {
         List<String> last = List.of(lastCodes);
         return Stream.concat(first.stream(), second.stream())
-                .sorted(Comparator.comparingInt(finding -> last.indexOf(finding.text().key())))
+                .sorted(Comparator.comparingInt(
+                        finding -> last.indexOf(finding.text().key())))
                 .toList();
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.Locale;
-import java.util.List;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonArrayBuilder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds a JSON object without its empty members. */
 final class JsonMembers {
@@ -23,7 +23,8 @@ final class JsonMembers {
 
     static JsonValue of(Operand operand) {
         return switch (operand) {
-            case Operand.OfFact other -> new JsonMembers().text("fact", other.fact()).build();
+            case Operand.OfFact other ->
+                new JsonMembers().text("fact", other.fact()).build();
             case Operand.Constants constants ->
                 constants.values().size() == 1
                         ? of(constants.values().getFirst())

@@ -1,17 +1,17 @@
 package com.jitrace.spi.packfile;
 
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonString;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonNumber;
 import jakarta.json.JsonArray;
-import java.util.stream.IntStream;
-import java.util.HashMap;
-import java.util.function.Function;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** A value in a JSON document that knows its place. Each accessor throws {@link Unreadable} for a value of another form. */
 record JsonPlace(String place, JsonValue value) {
@@ -73,7 +73,9 @@ record JsonPlace(String place, JsonValue value) {
 
     /** Empty without the key. */
     <T> List<T> list(String key, Function<JsonPlace, T> read) {
-        return find(key).map(JsonPlace::elements).orElse(List.of()).stream().map(read).toList();
+        return find(key).map(JsonPlace::elements).orElse(List.of()).stream()
+                .map(read)
+                .toList();
     }
 
     String text() {

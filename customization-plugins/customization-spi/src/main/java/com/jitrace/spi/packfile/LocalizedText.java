@@ -1,11 +1,11 @@
 package com.jitrace.spi.packfile;
 
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Map;
-import java.util.Locale;
-import java.util.Collections;
 
 /**
  * A label or sentence of a pack file.

@@ -1,9 +1,9 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a row compares its fact. */
 public enum Operator {

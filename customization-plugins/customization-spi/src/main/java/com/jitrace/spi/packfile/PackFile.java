@@ -1,8 +1,8 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The content of a pack file (docs/customise/own-rules.md). {@link PackFileValidator} says whether it is sound.
@@ -60,11 +60,13 @@ public record PackFile(
      * both have, the validator finds {@link PackFileFault.Cause#REPEATED_ID}.
      */
     public PackFile plus(PackFile other) {
-        Stream<StepDefinition> own = steps.stream().map(step -> other.step(step.id())
-                .filter(StepDefinition::isOfPlatform)
-                .map(same -> step.withFields(both(step.fields(), same.fields())))
-                .orElse(step));
-        Stream<StepDefinition> added = other.steps.stream().filter(step -> !step.isOfPlatform() || step(step.id()).isEmpty());
+        Stream<StepDefinition> own = steps.stream()
+                .map(step -> other.step(step.id())
+                        .filter(StepDefinition::isOfPlatform)
+                        .map(same -> step.withFields(both(step.fields(), same.fields())))
+                        .orElse(step));
+        Stream<StepDefinition> added = other.steps.stream()
+                .filter(step -> !step.isOfPlatform() || step(step.id()).isEmpty());
         return new PackFile(
                 name.isEmpty() ? other.name : name,
                 both(fields, other.fields),

@@ -1,7 +1,7 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with a pack file.
@@ -48,7 +48,8 @@ public record PackFileFault(String place, Cause cause, List<String> arguments) {
     }
 
     static PackFileFault of(String place, Cause cause, Object... arguments) {
-        return new PackFileFault(place, cause, Stream.of(arguments).map(Object::toString).toList());
+        return new PackFileFault(
+                place, cause, Stream.of(arguments).map(Object::toString).toList());
     }
 
     /** The place of a list's element. */

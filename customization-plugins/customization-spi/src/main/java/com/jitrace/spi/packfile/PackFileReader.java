@@ -1,26 +1,27 @@
 package com.jitrace.spi.packfile;
 
-import java.util.Map;
-import jakarta.json.stream.JsonParser;
-import jakarta.json.JsonReaderFactory;
-import jakarta.json.JsonConfig;
-import java.io.StringReader;
-import java.util.stream.Stream;
-import java.util.List;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonReader;
-import jakarta.json.spi.JsonProvider;
-import jakarta.json.stream.JsonParsingException;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonArray;
 import com.jitrace.spi.Finding;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonConfig;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParsingException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads the JSON of a pack file. It checks only the form; {@link PackFileValidator} checks the meaning. */
 public final class PackFileReader {
     private static final JsonProvider JSON = JsonProvider.provider();
 
     /** Of a key that is written twice, one value would be lost unseen. */
-    private static final JsonReaderFactory READERS = JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+    private static final JsonReaderFactory READERS =
+            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -132,7 +133,8 @@ public final class PackFileReader {
             return new Operand.OfFact(operand.get("fact").text());
         }
         return operand.value() instanceof JsonArray
-                ? new Operand.Constants(operand.elements().stream().map(JsonPlace::scalar).toList())
+                ? new Operand.Constants(
+                        operand.elements().stream().map(JsonPlace::scalar).toList())
                 : Operand.of(operand.scalar());
     }
 }

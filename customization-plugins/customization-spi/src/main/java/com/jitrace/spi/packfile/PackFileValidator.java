@@ -1,18 +1,18 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.ValueType;
-import java.util.stream.Stream;
-import java.util.Set;
-import com.jitrace.spi.ProcessStep;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Function;
-import java.util.function.BiConsumer;
-import java.util.ArrayList;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.ValueType;
 import com.jitrace.spi.packfile.PackFileFault.Cause;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Checks the meaning of a pack file: its ids, texts and limits, and that each rule can be judged. */
 public final class PackFileValidator {
@@ -106,13 +106,15 @@ public final class PackFileValidator {
 
     private void checkStep(String place, StepDefinition step) {
         checkId(place, step.id(), STEP_ID_CHARACTERS_MAX);
-        if (isReservedForSteps(step.id()) && Stream.of(Act.values()).noneMatch(act -> act.id().equals(step.id()))) {
+        if (isReservedForSteps(step.id())
+                && Stream.of(Act.values()).noneMatch(act -> act.id().equals(step.id()))) {
             add(place, Cause.RESERVED_ID, step.id());
         } else if (!step.isOfPlatform()) {
             checkText(place + ".label", step.label(), LABEL_CHARACTERS_MAX);
         }
         step.endedBy().stream()
-                .filter(name -> !ProcessStep.PLATFORM_STEPS.contains(name) && file.step(name).isEmpty())
+                .filter(name -> !ProcessStep.PLATFORM_STEPS.contains(name)
+                        && file.step(name).isEmpty())
                 .forEach(name -> add(place + ".endedBy", Cause.UNKNOWN_STEP, name));
         each(place + ".fields", step.fields(), FIELDS_MAX, FieldDefinition::id, this::checkField);
     }
@@ -132,7 +134,9 @@ public final class PackFileValidator {
         }
         checkText(place + ".label", field.label(), LABEL_CHARACTERS_MAX);
         checkOptionalText(place + ".help", field.help(), TEXT_CHARACTERS_MAX);
-        if (field.unit().filter(unit -> field.factType() != FactType.NUMBER || !isLine(unit.symbol(), UNIT_CHARACTERS_MAX)).isPresent()) {
+        if (field.unit()
+                .filter(unit -> field.factType() != FactType.NUMBER || !isLine(unit.symbol(), UNIT_CHARACTERS_MAX))
+                .isPresent()) {
             add(place + ".unit", Cause.BAD_UNIT, UNIT_CHARACTERS_MAX);
         }
         if (field.choices().size() > CHOICES_MAX
@@ -151,7 +155,9 @@ public final class PackFileValidator {
 
     /** Steps can share a field, because its values have one name. */
     private static boolean isAlike(FieldDefinition one, FieldDefinition other) {
-        return one.keepsMeaningOf(other) && one.type().equals(other.type()) && one.label().equals(other.label());
+        return one.keepsMeaningOf(other)
+                && one.type().equals(other.type())
+                && one.label().equals(other.label());
     }
 
     private static boolean hasPattern(FieldDefinition field) {
@@ -175,10 +181,13 @@ public final class PackFileValidator {
                 || (field.factType() == FactType.NUMBER
                         && switch (limit) {
                             case Operand.Constants fixed ->
-                                fixed.values().size() == 1 && FactType.NUMBER.isValue(fixed.values().getFirst());
+                                fixed.values().size() == 1
+                                        && FactType.NUMBER.isValue(
+                                                fixed.values().getFirst());
                             case Operand.OfFact other ->
                                 facts.find(other.fact())
-                                        .filter(fact -> fact.scope() == Fact.Scope.PRODUCT && fact.type() == FactType.NUMBER)
+                                        .filter(fact ->
+                                                fact.scope() == Fact.Scope.PRODUCT && fact.type() == FactType.NUMBER)
                                         .isPresent();
                         });
     }
@@ -210,7 +219,8 @@ public final class PackFileValidator {
     private static boolean isLine(String text, int charactersMax) {
         return !text.isBlank()
                 && text.length() <= charactersMax
-                && text.codePoints().noneMatch(one -> Character.isISOControl(one) || Character.getType(one) == Character.SURROGATE);
+                && text.codePoints()
+                        .noneMatch(one -> Character.isISOControl(one) || Character.getType(one) == Character.SURROGATE);
     }
 
     private void add(String place, Cause cause, Object... arguments) {

@@ -1,11 +1,11 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Locale;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the JSON that {@link PackFileReader} reads, with one line for each field, file kind, step and rule. */
 public final class PackFileWriter {
@@ -33,7 +33,11 @@ public final class PackFileWriter {
     }
 
     private static JsonValue fileKind(FileKind kind) {
-        return new JsonMembers().text("id", kind.id()).localized("label", kind.label()).flag("closed", kind.closed()).build();
+        return new JsonMembers()
+                .text("id", kind.id())
+                .localized("label", kind.label())
+                .flag("closed", kind.closed())
+                .build();
     }
 
     private static JsonValue step(StepDefinition step) {
@@ -60,8 +64,11 @@ public final class PackFileWriter {
     }
 
     private static JsonValue condition(Condition row) {
-        Stream<JsonValue> start = Stream.of(JsonMembers.of(row.fact()), JsonMembers.of(row.operator().id()));
+        Stream<JsonValue> start = Stream.of(
+                JsonMembers.of(row.fact()), JsonMembers.of(row.operator().id()));
         return JsonMembers.array(
-                row.operand().equals(Operand.NONE) ? start : Stream.concat(start, Stream.of(JsonMembers.of(row.operand()))));
+                row.operand().equals(Operand.NONE)
+                        ? start
+                        : Stream.concat(start, Stream.of(JsonMembers.of(row.operand()))));
     }
 }

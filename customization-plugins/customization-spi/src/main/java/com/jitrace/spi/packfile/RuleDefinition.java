@@ -1,8 +1,8 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.List;
 import com.jitrace.spi.Finding;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A rule fires if all rows of {@code when} hold, unless it has rows in {@code require} and they all hold.
@@ -25,8 +25,21 @@ public record RuleDefinition(
     public static final int ROWS_MAX = 10;
     /** Where the platform asks, beside the pack's own steps. */
     public static final List<String> PLATFORM_POINTS = List.of(
-            GATE, "build-in", "assemble", FINAL_CHECK, "release", "pack", "unpack", "ship", "receive", "sell", "return",
-            "take-out", "disassemble", "destroy", VERDICT);
+            GATE,
+            "build-in",
+            "assemble",
+            FINAL_CHECK,
+            "release",
+            "pack",
+            "unpack",
+            "ship",
+            "receive",
+            "sell",
+            "return",
+            "take-out",
+            "disassemble",
+            "destroy",
+            VERDICT);
 
     public RuleDefinition {
         at = List.copyOf(at);

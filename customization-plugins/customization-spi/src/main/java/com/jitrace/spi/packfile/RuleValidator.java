@@ -1,10 +1,10 @@
 package com.jitrace.spi.packfile;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.packfile.PackFileFault.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Checks that the rows of a rule can be judged wherever it applies. */
 record RuleValidator(PackFile file, Facts facts) {
@@ -14,7 +14,8 @@ record RuleValidator(PackFile file, Facts facts) {
             faults.add(PackFileFault.of(place + ".at", Cause.NO_POINT));
         }
         rule.at().stream()
-                .filter(point -> !RuleDefinition.PLATFORM_POINTS.contains(point) && file.step(point).isEmpty())
+                .filter(point -> !RuleDefinition.PLATFORM_POINTS.contains(point)
+                        && file.step(point).isEmpty())
                 .forEach(point -> faults.add(PackFileFault.of(place + ".at", Cause.UNKNOWN_STEP, point)));
         if (rule.when().size() + rule.require().size() > RuleDefinition.ROWS_MAX
                 || rule.arguments().size() > RuleDefinition.ROWS_MAX) {
@@ -22,12 +23,18 @@ record RuleValidator(PackFile file, Facts facts) {
             return faults;
         }
         for (int row = 0; row < rule.when().size(); row++) {
-            fault(PackFileFault.element(place + ".when", row), rule, rule.when().get(row)).ifPresent(faults::add);
+            fault(PackFileFault.element(place + ".when", row), rule, rule.when().get(row))
+                    .ifPresent(faults::add);
         }
         for (int row = 0; row < rule.require().size(); row++) {
-            fault(PackFileFault.element(place + ".require", row), rule, rule.require().get(row)).ifPresent(faults::add);
+            fault(
+                            PackFileFault.element(place + ".require", row),
+                            rule,
+                            rule.require().get(row))
+                    .ifPresent(faults::add);
         }
-        rule.arguments().forEach(name -> unusable(place + ".arguments", rule, name).ifPresent(faults::add));
+        rule.arguments()
+                .forEach(name -> unusable(place + ".arguments", rule, name).ifPresent(faults::add));
         return faults;
     }
 
@@ -55,7 +62,8 @@ record RuleValidator(PackFile file, Facts facts) {
             return file.step(point).flatMap(step -> step.field(fact.key())).isPresent();
         }
         return switch (fact.key()) {
-            case Facts.PASSED -> file.step(point).filter(StepDefinition::hasLimits).isPresent();
+            case Facts.PASSED ->
+                file.step(point).filter(StepDefinition::hasLimits).isPresent();
             case "market" -> point.equals(Act.SHIP.id()) || point.equals(Act.SELL.id());
             default -> !point.equals(RuleDefinition.VERDICT);
         };
@@ -63,23 +71,30 @@ record RuleValidator(PackFile file, Facts facts) {
 
     private Optional<PackFileFault> misfit(String place, Fact fact, Condition row) {
         Operator operator = row.operator();
-        if (!fact.type().allows(operator) || (!operator.needsOperand() && !row.operand().equals(Operand.NONE))) {
+        if (!fact.type().allows(operator)
+                || (!operator.needsOperand() && !row.operand().equals(Operand.NONE))) {
             return Optional.of(PackFileFault.of(place, Cause.OPERATOR_DOES_NOT_FIT, operator.id()));
         } else if (operator.needsOperand() && row.operand().equals(Operand.NONE)) {
             return Optional.of(PackFileFault.of(place, Cause.VALUE_MISSING));
         }
         Optional<String> wrong = switch (row.operand()) {
             case Operand.OfFact other ->
-                Optional.of(other.fact()).filter(name -> !fact.type().comparesWith(facts.find(name).orElseThrow().type()));
+                Optional.of(other.fact())
+                        .filter(name -> !fact.type()
+                                .comparesWith(facts.find(name).orElseThrow().type()));
             case Operand.Constants constants ->
                 constants.values().size() > (operator.needsOrder() ? 1 : PackFileValidator.CHOICES_MAX)
                         ? Optional.of(String.join(", ", constants.values()))
-                        : constants.values().stream().filter(value -> !isValue(fact, value)).findFirst();
+                        : constants.values().stream()
+                                .filter(value -> !isValue(fact, value))
+                                .findFirst();
         };
         return wrong.map(value -> PackFileFault.of(place, Cause.VALUE_DOES_NOT_FIT, value));
     }
 
     private static boolean isValue(Fact fact, String value) {
-        return fact.type() == FactType.CHOICE ? fact.choices().contains(value) : fact.type().isValue(value);
+        return fact.type() == FactType.CHOICE
+                ? fact.choices().contains(value)
+                : fact.type().isValue(value);
     }
 }

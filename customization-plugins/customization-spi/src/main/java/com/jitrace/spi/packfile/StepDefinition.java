@@ -1,8 +1,8 @@
 package com.jitrace.spi.packfile;
 
 import com.jitrace.spi.ProcessStep;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A step of the pack's own, or the fields that it adds to one of the platform's, such as "ship".

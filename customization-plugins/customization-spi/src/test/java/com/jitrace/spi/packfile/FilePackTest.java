@@ -1,18 +1,19 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.spi.Values;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import com.jitrace.spi.ProductAttribute;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.time.LocalDate;
-import com.jitrace.spi.ItemContext;
-import com.jitrace.spi.Finding;
-import java.time.Duration;
+
 import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.Finding;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProductAttribute;
+import com.jitrace.spi.Values;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,12 +66,29 @@ class FilePackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"It's {0}", "{0}'s", "'{0}'", "''{0}''", "{ {0} }", "{{0}}", "{'{0}'}", "'{'{0}", "{0}{0}", "}{0}{", "{0,number} {0}",
-            "{10} {0}", "{7} {0}", "<b>#{1 + 1}</b> ${x} %s {0}", "“{0}”不合格"})
+    @ValueSource(
+            strings = {
+                "It's {0}",
+                "{0}'s",
+                "'{0}'",
+                "''{0}''",
+                "{ {0} }",
+                "{{0}}",
+                "{'{0}'}",
+                "'{'{0}",
+                "{0}{0}",
+                "}{0}{",
+                "{0,number} {0}",
+                "{10} {0}",
+                "{7} {0}",
+                "<b>#{1 + 1}</b> ${x} %s {0}",
+                "“{0}”不合格"
+            })
     void quotesAndBracesStayAsTheyWereTyped(String text) {
         assertThat(item("`text`:`" + text + "`,`arguments`:[`product.zone`]").sentences("sell", Locale.ENGLISH))
                 .containsExactly(text.replace("{0}", "de"));
-        assertThat(item("`text`:`" + text + "`").sentences("sell", Locale.ENGLISH)).containsExactly(text);
+        assertThat(item("`text`:`" + text + "`").sentences("sell", Locale.ENGLISH))
+                .containsExactly(text);
     }
 
     @Test
@@ -91,7 +109,8 @@ class FilePackTest {
 
     @Test
     void aRuleForTheGateAndForReceiptsFiresOnce() {
-        TestItem item = new TestItem(TestItem.file("`rules`:[{`id`:`r`,`at`:[`gate`,`receive`],`effect`:`note`,`text`:`T`}]"));
+        TestItem item =
+                new TestItem(TestItem.file("`rules`:[{`id`:`r`,`at`:[`gate`,`receive`],`effect`:`note`,`text`:`T`}]"));
         item.circumstances = new Circumstances(Circumstances.Checkpoint.GATE, Set.of(), Set.of());
         assertThat(item.check("receive")).containsExactly("NOTE x.r");
     }
@@ -103,7 +122,9 @@ class FilePackTest {
                 `rules`:[{`id`:`r`,`at`:[`verdict`],`require`:[[`file.lab`,`set`]],`effect`:`warn`,`text`:`T`},
                 {`id`:`other`,`at`:[`sell`],`effect`:`stop`,`text`:`T`}]"""));
         assertThat(item.pack.verdictReasons(item.context())).containsExactly(Finding.warn("x.r"));
-        assertThat(item.pack.verdictReasons(item.context(), new Circumstances(Circumstances.Checkpoint.NONE, Set.of(), Set.of("lab")))).isEmpty();
+        assertThat(item.pack.verdictReasons(
+                        item.context(), new Circumstances(Circumstances.Checkpoint.NONE, Set.of(), Set.of("lab"))))
+                .isEmpty();
     }
 
     @Test
@@ -113,15 +134,20 @@ class FilePackTest {
                 {`id`:`old`,`type`:`number`,`label`:`Old`,`min`:1,`required`:true,`closed`:true},
                 {`id`:`new`,`type`:`number`,`label`:`New`,`max`:5}]}]"""));
         assertThat(item.pack.businessSteps().getFirst().attributes()).noneMatch(ProductAttribute::required);
-        assertThat(item.pack.passes(item.step("test", Map.of("new", "5")), item.context())).isTrue();
-        assertThat(item.pack.passes(item.step("test", Map.of("new", "5.1")), item.context())).isFalse();
+        assertThat(item.pack.passes(item.step("test", Map.of("new", "5")), item.context()))
+                .isTrue();
+        assertThat(item.pack.passes(item.step("test", Map.of("new", "5.1")), item.context()))
+                .isFalse();
     }
 
     /** A stolen item that the brand washed 60 hours ago, in a shop in Bavaria. */
     private static TestItem item(String rule) {
-        TestItem item = new TestItem(TestItem.file(FIELDS + "`rules`:[{`id`:`r`,`at`:[`sell`],`effect`:`warn`," + rule + "}]")).record("wash");
+        TestItem item = new TestItem(
+                        TestItem.file(FIELDS + "`rules`:[{`id`:`r`,`at`:[`sell`],`effect`:`warn`," + rule + "}]"))
+                .record("wash");
         item.product = Map.of("bar", "16.1", "zone", "de", "grade", "a");
-        item.lot = Optional.of(new ItemContext.Lot("L1", Optional.empty(), Optional.empty(), Optional.of(LocalDate.of(2027, 3, 11)), Values.NONE));
+        item.lot = Optional.of(new ItemContext.Lot(
+                "L1", Optional.empty(), Optional.empty(), Optional.of(LocalDate.of(2027, 3, 11)), Values.NONE));
         item.flags = Set.of(ItemContext.Flag.STOLEN);
         item.now = TestItem.START.plus(Duration.ofHours(60));
         item.by = "shop";

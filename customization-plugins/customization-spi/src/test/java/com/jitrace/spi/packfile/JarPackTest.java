@@ -1,16 +1,17 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import com.jitrace.spi.ProductCheck;
-import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.PackTexts;
-import java.util.Optional;
-import com.jitrace.spi.MessageBundle;
-import java.util.Map;
-import java.util.Locale;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.jitrace.spi.MessageBundle;
+import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.ProductAttribute;
+import com.jitrace.spi.ProductCheck;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class JarPackTest {
     private static final String JSON = TestItem.json("""
@@ -83,10 +84,14 @@ class JarPackTest {
 
     @Test
     void aMistakeOfThePacksAuthorIsNamed() {
-        assertThatThrownBy(() -> BundledFile.beside(JarPackTest.class)).hasMessageContaining("no pack.json in the package com.jitrace.spi.packfile");
-        assertThatThrownBy(() -> BundledFile.of(JSON.replace("[\"ship\"]", "[\"shop\"]"), Map.of())).hasMessageContainingAll("rules[4].at", "UNKNOWN_STEP");
-        assertThatThrownBy(() -> BundledFile.of(JSON, Map.of("days", "many"))).hasMessageContaining("no setting days that takes many");
-        assertThatThrownBy(() -> BundledFile.of(JSON, Map.of()).attribute("flush")).hasMessageContaining("no field flush");
+        assertThatThrownBy(() -> BundledFile.beside(JarPackTest.class))
+                .hasMessageContaining("no pack.json in the package com.jitrace.spi.packfile");
+        assertThatThrownBy(() -> BundledFile.of(JSON.replace("[\"ship\"]", "[\"shop\"]"), Map.of()))
+                .hasMessageContainingAll("rules[4].at", "UNKNOWN_STEP");
+        assertThatThrownBy(() -> BundledFile.of(JSON, Map.of("days", "many")))
+                .hasMessageContaining("no setting days that takes many");
+        assertThatThrownBy(() -> BundledFile.of(JSON, Map.of()).attribute("flush"))
+                .hasMessageContaining("no field flush");
     }
 
     private TestItem tastedLongAgo(String step) {

@@ -1,10 +1,11 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,7 +51,8 @@ class PackFileFaultTest {
             `of`:`lot`,`type`:`choice`                       | ' BAD_CHOICES [50, 120]'
             """)
     void inAField(String members, String fault) {
-        assertThat(faults(TestItem.json("`fields`:[{`id`:`f`,`label`:`F`," + members + "}]"))).containsExactly("fields[1]" + fault);
+        assertThat(faults(TestItem.json("`fields`:[{`id`:`f`,`label`:`F`," + members + "}]")))
+                .containsExactly("fields[1]" + fault);
     }
 
     @ParameterizedTest
@@ -64,7 +66,8 @@ class PackFileFaultTest {
             `id`:`v`,`type`:`number`,`min`:10,`max`:9                | REVERSED_LIMITS []
             """)
     void inAFieldOfAStep(String members, String fault) {
-        assertThat(faults(TestItem.json("`fields`:[" + FIELD.formatted(0) + "],`steps`:[{`id`:`s`,`label`:`S`,`fields`:[{`label`:`V`," + members + "}]}]")))
+        assertThat(faults(TestItem.json("`fields`:[" + FIELD.formatted(0)
+                        + "],`steps`:[{`id`:`s`,`label`:`S`,`fields`:[{`label`:`V`," + members + "}]}]")))
                 .containsExactly("steps[1].fields[1] " + fault);
     }
 
@@ -89,15 +92,25 @@ class PackFileFaultTest {
             `at`:[`ship`],`when`:[[`item.made`,`is`,{`fact`:`item.lot`}]]  | when[1] VALUE_DOES_NOT_FIT [item.lot]
             """)
     void inARule(String members, String fault) {
-        assertThat(faults(TestItem.json("`rules`:[" + RULE.formatted(0) + ",{`id`:`r`,`effect`:`stop`,`text`:`T`," + members + "}]")))
+        assertThat(faults(TestItem.json(
+                        "`rules`:[" + RULE.formatted(0) + ",{`id`:`r`,`effect`:`stop`,`text`:`T`," + members + "}]")))
                 .containsExactly("rules[2]." + fault);
     }
 
     @Test
     void whatIsNoJsonIsNamedByItsLine() {
-        assertThat(faults("{\"format\":1,\n\"name\" \"N\"}")).singleElement().asString().startsWith("NOT_JSON [2, ");
-        assertThat(faults("{\"format\":1}\n\n,\"rules\":[]}")).singleElement().asString().startsWith("NOT_JSON [3, ");
-        assertThat(faults("{\"format\":1,\"rules\":[],\n\"rules\":[]}")).singleElement().asString().startsWith("NOT_JSON [2, ");
+        assertThat(faults("{\"format\":1,\n\"name\" \"N\"}"))
+                .singleElement()
+                .asString()
+                .startsWith("NOT_JSON [2, ");
+        assertThat(faults("{\"format\":1}\n\n,\"rules\":[]}"))
+                .singleElement()
+                .asString()
+                .startsWith("NOT_JSON [3, ");
+        assertThat(faults("{\"format\":1,\"rules\":[],\n\"rules\":[]}"))
+                .singleElement()
+                .asString()
+                .startsWith("NOT_JSON [2, ");
         for (String json : List.of("", "[".repeat(100_000), "{\"format\":" + "9".repeat(100_000) + "}")) {
             assertThat(faults(json)).singleElement().asString().startsWith("NOT_JSON");
         }
@@ -114,24 +127,35 @@ class PackFileFaultTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "fields | 200 | " + FIELD, "rules | 100 | " + RULE, "files | 30 | {`id`:`f%d`,`label`:`F`}", "steps | 30 | {`id`:`s%d`,`label`:`S`}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "fields | 200 | " + FIELD,
+                "rules | 100 | " + RULE,
+                "files | 30 | {`id`:`f%d`,`label`:`F`}",
+                "steps | 30 | {`id`:`s%d`,`label`:`S`}"
+            })
     void eachListEndsAtItsLimit(String list, int limit, String element) {
-        assertThat(faults(TestItem.json("`" + list + "`:[" + many(limit, element) + "]"))).isEmpty();
-        assertThat(faults(TestItem.json("`" + list + "`:[" + many(limit + 1, element) + "]"))).containsExactly(list + " TOO_MANY [" + limit + "]");
+        assertThat(faults(TestItem.json("`" + list + "`:[" + many(limit, element) + "]")))
+                .isEmpty();
+        assertThat(faults(TestItem.json("`" + list + "`:[" + many(limit + 1, element) + "]")))
+                .containsExactly(list + " TOO_MANY [" + limit + "]");
     }
 
     @Test
     void theFieldsOfStepsCountTowardsTheLimit() {
-        assertThat(faults(TestItem.json("`fields`:[" + many(200, FIELD) + "],`steps`:[{`id`:`ship`,`fields`:[{`id`:`v`,`type`:`text`,`label`:`V`}]}]")))
+        assertThat(faults(TestItem.json("`fields`:[" + many(200, FIELD)
+                        + "],`steps`:[{`id`:`ship`,`fields`:[{`id`:`v`,`type`:`text`,`label`:`V`}]}]")))
                 .containsExactly("fields TOO_MANY [200]");
     }
 
     @Test
     void aRuleHasTenRowsInBothListsTogether() {
-        String rule = "`rules`:[{`id`:`r`,`at`:[`ship`],`effect`:`stop`,`text`:`T`,`when`:[" + many(9, "[`item.lot`,`is`,`%d`]") + "],`require`:[%s]}]";
+        String rule = "`rules`:[{`id`:`r`,`at`:[`ship`],`effect`:`stop`,`text`:`T`,`when`:["
+                + many(9, "[`item.lot`,`is`,`%d`]") + "],`require`:[%s]}]";
         assertThat(faults(TestItem.json(rule.formatted("[`item.lot`,`set`]")))).isEmpty();
-        assertThat(faults(TestItem.json(rule.formatted("[`item.lot`,`set`],[`item.lot`,`set`]")))).containsExactly("rules[1] TOO_MANY [10]");
+        assertThat(faults(TestItem.json(rule.formatted("[`item.lot`,`set`],[`item.lot`,`set`]"))))
+                .containsExactly("rules[1] TOO_MANY [10]");
     }
 
     @Test
@@ -143,7 +167,9 @@ class PackFileFaultTest {
 
     @Test
     void aJarMayHaveSettingsAndPatterns() {
-        assertThat(PackFileValidator.faults(TestItem.file("`fields`:[{`id`:`f`,`of`:`setting`,`type`:`text`,`pattern`:`a+`,`label`:`F`}]"), PackFileValidator.Author.JAR))
+        assertThat(PackFileValidator.faults(
+                        TestItem.file("`fields`:[{`id`:`f`,`of`:`setting`,`type`:`text`,`pattern`:`a+`,`label`:`F`}]"),
+                        PackFileValidator.Author.JAR))
                 .isEmpty();
     }
 
@@ -156,6 +182,8 @@ class PackFileFaultTest {
             case PackFileReader.Read read -> PackFileValidator.faults(read.file(), PackFileValidator.Author.BRAND);
             case PackFileReader.NotRead refused -> List.of(refused.fault());
         };
-        return faults.stream().map(fault -> (fault.place() + " " + fault.cause() + " " + fault.arguments()).strip()).toList();
+        return faults.stream()
+                .map(fault -> (fault.place() + " " + fault.cause() + " " + fault.arguments()).strip())
+                .toList();
     }
 }

@@ -1,9 +1,10 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.List;
+
 import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class PackFileWriterTest {
     private static final PackFile EVERYTHING = TestItem.file("""
@@ -22,7 +23,8 @@ class PackFileWriterTest {
 
     @Test
     void whatIsWrittenIsReadAsTheSame() throws IOException {
-        assertThat(PackFileValidator.faults(EVERYTHING, PackFileValidator.Author.JAR)).isEmpty();
+        assertThat(PackFileValidator.faults(EVERYTHING, PackFileValidator.Author.JAR))
+                .isEmpty();
         for (PackFile file : List.of(EVERYTHING, TestItem.pumps(), PackFile.EMPTY)) {
             assertThat(PackFileReader.readTrusted(PackFileWriter.write(file))).isEqualTo(file);
         }
@@ -31,15 +33,19 @@ class PackFileWriterTest {
     @Test
     void eachElementHasALineWithoutItsDefaults() throws IOException {
         assertThat(PackFileWriter.write(TestItem.pumps()).lines())
-                .contains(" {\"id\":\"test-bar\",\"of\":\"product\",\"type\":\"number\",\"label\":\"Test pressure\",\"unit\":\"bar\"},");
+                .contains(
+                        " {\"id\":\"test-bar\",\"of\":\"product\",\"type\":\"number\",\"label\":\"Test pressure\",\"unit\":\"bar\"},");
     }
 
     @Test
     void twoFilesShareAStepOfThePlatformAndNothingElse() throws IOException {
-        PackFile shipping = TestItem.file("`steps`:[{`id`:`ship`,`fields`:[{`id`:`order`,`type`:`text`,`label`:`Order`}]}]");
+        PackFile shipping =
+                TestItem.file("`steps`:[{`id`:`ship`,`fields`:[{`id`:`order`,`type`:`text`,`label`:`Order`}]}]");
         PackFile all = EVERYTHING.plus(TestItem.pumps()).plus(shipping);
         assertThat(all.steps()).extracting(StepDefinition::id).containsExactly("ship", "taste", "test");
-        assertThat(all.steps().getFirst().fields()).extracting(FieldDefinition::id).containsExactly("day", "order");
+        assertThat(all.steps().getFirst().fields())
+                .extracting(FieldDefinition::id)
+                .containsExactly("day", "order");
         assertThat(PackFileValidator.faults(all, PackFileValidator.Author.JAR)).isEmpty();
         assertThat(PackFileValidator.faults(all.plus(shipping), PackFileValidator.Author.JAR))
                 .containsExactly(PackFileFault.of("steps[1].fields[3]", PackFileFault.Cause.REPEATED_ID, "order"));

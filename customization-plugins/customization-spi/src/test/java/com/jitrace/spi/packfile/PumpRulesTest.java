@@ -1,17 +1,18 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import com.jitrace.spi.ProductAttribute;
-import com.jitrace.spi.Phrase;
-import com.jitrace.spi.PackTexts;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.io.IOException;
-import com.jitrace.spi.Circumstances;
+
 import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.Phrase;
+import com.jitrace.spi.ProductAttribute;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The three rules of a pump maker. */
 class PumpRulesTest {
@@ -49,14 +50,18 @@ class PumpRulesTest {
     @Test
     void aTestWithoutItsValueFails() {
         assertThat(pump.record("test").check("ship")).containsExactly(UNTESTED);
-        assertThat(pump.pack.passes(pump.step("test", Map.of()), pump.context())).isFalse();
-        assertThat(pump.pack.passes(pump.step("test", Map.of("bar", "25")), pump.context())).isTrue();
+        assertThat(pump.pack.passes(pump.step("test", Map.of()), pump.context()))
+                .isFalse();
+        assertThat(pump.pack.passes(pump.step("test", Map.of("bar", "25")), pump.context()))
+                .isTrue();
     }
 
     @Test
     void aStoredResultOutlivesANewLimit() {
-        assertThat(pump.record("test", Map.of("bar", "16", "passed", "yes")).check("ship")).isEmpty();
-        assertThat(pump.record("test", Map.of("bar", "30", "passed", "no")).check("ship")).containsExactly(UNTESTED);
+        assertThat(pump.record("test", Map.of("bar", "16", "passed", "yes")).check("ship"))
+                .isEmpty();
+        assertThat(pump.record("test", Map.of("bar", "30", "passed", "no")).check("ship"))
+                .containsExactly(UNTESTED);
     }
 
     @Test

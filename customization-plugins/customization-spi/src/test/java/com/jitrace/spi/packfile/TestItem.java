@@ -1,23 +1,24 @@
 package com.jitrace.spi.packfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.ZoneOffset;
-import com.jitrace.spi.Values;
-import java.util.Set;
-import com.jitrace.spi.ProcessStep;
-import java.nio.file.Path;
-import com.jitrace.spi.PackTexts;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.time.LocalDate;
-import java.util.List;
+
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
-import java.time.Instant;
+import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.Values;
 import java.io.IOException;
 import java.nio.file.Files;
-import com.jitrace.spi.Circumstances;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** One item under a sound pack file. In the JSON of these tests, a backtick stands for a quotation mark. */
 final class TestItem {
@@ -36,7 +37,8 @@ final class TestItem {
     private final List<ProcessStep> steps = new ArrayList<>();
 
     TestItem(PackFile file) {
-        assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND)).isEmpty();
+        assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND))
+                .isEmpty();
         this.pack = new FilePack("x", "1", file);
     }
 
@@ -50,7 +52,8 @@ final class TestItem {
     }
 
     static PackFile pumps() throws IOException {
-        return PackFileReader.readTrusted(Files.readString(Path.of("src/test/resources/com/jitrace/spi/packfile/pumps.json")));
+        return PackFileReader.readTrusted(
+                Files.readString(Path.of("src/test/resources/com/jitrace/spi/packfile/pumps.json")));
     }
 
     TestItem record(String name, Map<String, String> values) {
@@ -77,12 +80,27 @@ final class TestItem {
     }
 
     ProcessStep step(String name, Map<String, String> values) {
-        return new ProcessStep(name, now, region, "", party(by), name.equals("ship") ? Optional.of(party(to)) : Optional.empty(), new Values(values));
+        return new ProcessStep(
+                name,
+                now,
+                region,
+                "",
+                party(by),
+                name.equals("ship") ? Optional.of(party(to)) : Optional.empty(),
+                new Values(values));
     }
 
     ItemContext context() {
-        return new ItemContext(new ItemContext.Product("09520123456788", "Pump", new Values(product)), lot, ItemContext.Status.RELEASED,
-                flags, steps, Map.of(), Values.NONE, now, LocalDate.ofInstant(now, ZoneOffset.UTC));
+        return new ItemContext(
+                new ItemContext.Product("09520123456788", "Pump", new Values(product)),
+                lot,
+                ItemContext.Status.RELEASED,
+                flags,
+                steps,
+                Map.of(),
+                Values.NONE,
+                now,
+                LocalDate.ofInstant(now, ZoneOffset.UTC));
     }
 
     private static ProcessStep.Party party(String id) {

@@ -1,12 +1,11 @@
 package com.jitrace.pack.food;
 
-import com.jitrace.spi.packfile.JarPack;
-import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.food.FoodFields.COOL;
 import static com.jitrace.pack.food.FoodFields.MEASURE;
 import static com.jitrace.pack.food.FoodFields.TEMPERATURE;
 
 import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
@@ -17,6 +16,7 @@ import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.JarPack;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

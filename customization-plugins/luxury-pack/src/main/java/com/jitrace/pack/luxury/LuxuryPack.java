@@ -1,9 +1,8 @@
 package com.jitrace.pack.luxury;
 
-import com.jitrace.spi.packfile.JarPack;
-import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.luxury.LuxuryFields.APPRAISE;
 
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
@@ -14,6 +13,7 @@ import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.JarPack;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package com.jitrace.pack.parts;
 
-import java.util.List;
 import static com.jitrace.pack.parts.PartsFields.AGE_MONTHS;
 import static com.jitrace.pack.parts.PartsFields.BAKE;
 import static com.jitrace.pack.parts.PartsFields.CLEAR;
@@ -15,6 +14,7 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,8 +28,19 @@ final class PartCondition {
 
     /** Only the brand lifts a hold, but a partner's step can reach the chain through another installation. */
     static ItemContext withoutPartnersClearings(ItemContext item) {
-        List<ProcessStep> counted = item.steps().stream().filter(step -> !step.is(CLEAR) || step.by().isBrand()).toList();
-        return new ItemContext(item.product(), item.lot(), item.status(), item.flags(), counted, item.passport(), item.settings(), item.now(), item.today());
+        List<ProcessStep> counted = item.steps().stream()
+                .filter(step -> !step.is(CLEAR) || step.by().isBrand())
+                .toList();
+        return new ItemContext(
+                item.product(),
+                item.lot(),
+                item.status(),
+                item.flags(),
+                counted,
+                item.passport(),
+                item.settings(),
+                item.now(),
+                item.today());
     }
 
     /** The time runs from the last baking, or else from the first opening. */

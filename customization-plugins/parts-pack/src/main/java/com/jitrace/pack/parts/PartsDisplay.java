@@ -1,8 +1,8 @@
 package com.jitrace.pack.parts;
 
-import static com.jitrace.pack.parts.PartsFields.HEAT;
-import static com.jitrace.pack.parts.PartsFields.DATE_CODE;
 import static com.jitrace.pack.parts.PartsFields.APPROVAL;
+import static com.jitrace.pack.parts.PartsFields.DATE_CODE;
+import static com.jitrace.pack.parts.PartsFields.HEAT;
 import static com.jitrace.pack.parts.PartsFields.MSL;
 import static com.jitrace.pack.parts.PartsFields.PART_NUMBER;
 import static com.jitrace.pack.parts.PartsFields.RESULT;

@@ -43,10 +43,12 @@ final class PartsRules {
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
         if (step.name().equals("build-in")) {
-            return Stream.concat(PartCondition.age(item).stream(), PartCondition.moisture(item, step.at()).stream()).toList();
+            return Stream.concat(PartCondition.age(item).stream(), PartCondition.moisture(item, step.at()).stream())
+                    .toList();
         }
         return step.values().number(TORQUE).stream()
-                .filter(value -> step.values().is(RESULT, "pass") && isNearLimit(value, item.product().values()))
+                .filter(value -> step.values().is(RESULT, "pass")
+                        && isNearLimit(value, item.product().values()))
                 .map(value -> Finding.warn("parts.near-limit", Phrase.value(TORQUE, step.values())))
                 .toList();
     }

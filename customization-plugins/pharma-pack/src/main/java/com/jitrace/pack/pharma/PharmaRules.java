@@ -1,6 +1,5 @@
 package com.jitrace.pack.pharma;
 
-import com.jitrace.spi.packfile.JarPack;
 import static com.jitrace.pack.pharma.PharmaFields.BASIS;
 import static com.jitrace.pack.pharma.PharmaFields.HANDED_OVER;
 import static com.jitrace.pack.pharma.PharmaFields.RESULT;
@@ -13,6 +12,7 @@ import com.jitrace.spi.Phrase;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.JarPack;
 import java.util.List;
 
 /** Judges products, and what the rules in pack.json cannot say about steps. */
@@ -20,7 +20,10 @@ final class PharmaRules {
     private PharmaRules() {}
 
     static List<Problem> problems(Values product) {
-        return product.number(STORAGE_MIN).filter(lowest -> lowest.compareTo(product.number(STORAGE_MAX).orElse(lowest)) > 0).isPresent()
+        return product.number(STORAGE_MIN)
+                        .filter(lowest ->
+                                lowest.compareTo(product.number(STORAGE_MAX).orElse(lowest)) > 0)
+                        .isPresent()
                 ? List.of(Problem.of(STORAGE_MIN.id(), "pharma.range-reversed"))
                 : List.of();
     }

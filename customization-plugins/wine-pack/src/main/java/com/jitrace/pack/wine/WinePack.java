@@ -1,7 +1,5 @@
 package com.jitrace.pack.wine;
 
-import com.jitrace.spi.packfile.JarPack;
-import com.jitrace.spi.Circumstances;
 import static com.jitrace.pack.wine.WineFields.ALCOHOL;
 import static com.jitrace.pack.wine.WineFields.APPELLATION;
 import static com.jitrace.pack.wine.WineFields.BOTTLED_ON;
@@ -12,6 +10,7 @@ import static com.jitrace.pack.wine.WineFields.SULPHITES;
 import static com.jitrace.pack.wine.WineFields.VINTAGE;
 import static com.jitrace.pack.wine.WineFields.VOLUME;
 
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Finding;
@@ -24,6 +23,7 @@ import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.Section;
 import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.JarPack;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,7 +63,8 @@ public final class WinePack extends JarPack {
 
     @Override
     public List<Finding> checkStep(ProcessStep step, ItemContext item, Circumstances circumstances) {
-        List<Finding> declaration = EuDeclaration.check(step, item.product().values()).stream().toList();
+        List<Finding> declaration =
+                EuDeclaration.check(step, item.product().values()).stream().toList();
         return joined(joined(declaration, super.checkStep(step, item, circumstances)), WineRules.check(step, item));
     }
 

@@ -59,10 +59,12 @@ final class WineRules {
     }
 
     static List<Finding> check(ProcessStep step, ItemContext item) {
-        boolean traded = step.is(Act.SELL) || step.to().filter(to -> !to.isBrand()).isPresent();
+        boolean traded =
+                step.is(Act.SELL) || step.to().filter(to -> !to.isBrand()).isPresent();
         List<Finding> found = new ArrayList<>();
         if (traded || step.is(STORE)) {
-            heat(item, Stream.concat(item.steps().stream(), Stream.of(step)).toList()).ifPresent(found::add);
+            heat(item, Stream.concat(item.steps().stream(), Stream.of(step)).toList())
+                    .ifPresent(found::add);
         }
         otherMarket(step, item).ifPresent(found::add);
         return found;

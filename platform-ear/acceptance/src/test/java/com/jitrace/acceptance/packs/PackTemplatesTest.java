@@ -1,19 +1,8 @@
 package com.jitrace.acceptance.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+
 import com.jitrace.pack.wine.WinePack;
-import org.junit.jupiter.api.Named;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
@@ -28,6 +17,18 @@ import com.jitrace.spi.packfile.PackFileFault;
 import com.jitrace.spi.packfile.PackFileReader;
 import com.jitrace.spi.packfile.PackFileValidator;
 import com.jitrace.spi.packfile.PackFileWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PackTemplatesTest {
     private static final long SEED = 20_270_104;
@@ -44,7 +45,8 @@ class PackTemplatesTest {
         for (Named<IndustryPack> pack : ShippedPacks.all()) {
             all = all.plus(template(pack.getPayload()));
         }
-        assertThat(PackFileValidator.faults(all, PackFileValidator.Author.BRAND)).isEmpty();
+        assertThat(PackFileValidator.faults(all, PackFileValidator.Author.BRAND))
+                .isEmpty();
         assertThat(PackFileWriter.write(all).getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(FILE_BYTES_MAX / 2);
         assertThat(PackFileValidator.faults(all.plus(template(new WinePack())), PackFileValidator.Author.BRAND))
                 .isNotEmpty()
@@ -55,9 +57,12 @@ class PackTemplatesTest {
     @MethodSource("com.jitrace.acceptance.packs.ShippedPacks#all")
     void aCopyHasThePacksLabelsInEachOfItsLanguages(IndustryPack pack) {
         FilePack copy = new FilePack("x", "1", template(pack));
-        Stream.concat(MessageBundle.LANGUAGES.stream(), pack.languages().stream()).forEach(language ->
-                assertThat(copy.attributes().stream().map(PackTexts.of("", copy.texts(language), language)::label))
-                        .containsExactlyElementsOf(pack.attributes().stream().map(PackTexts.of(pack, language)::label).toList()));
+        Stream.concat(MessageBundle.LANGUAGES.stream(), pack.languages().stream())
+                .forEach(language -> assertThat(
+                                copy.attributes().stream().map(PackTexts.of("", copy.texts(language), language)::label))
+                        .containsExactlyElementsOf(pack.attributes().stream()
+                                .map(PackTexts.of(pack, language)::label)
+                                .toList()));
         assertThat(ProductCheck.problems(copy, Map.of())).isEmpty();
     }
 
@@ -73,13 +78,17 @@ class PackTemplatesTest {
             RandomCases.Case one = cases.next();
             Values product = one.item().product().values();
             List<Finding> found = findings(copy, renamed(one, pack.id() + "-", product));
-            assertThat(said(found, ofCopy)).as(() -> "seed " + SEED + ", " + one)
+            assertThat(said(found, ofCopy))
+                    .as(() -> "seed " + SEED + ", " + one)
                     .doesNotHaveDuplicates()
                     .isSubsetOf(said(findings(pack, renamed(one, "", product)), ofPack));
-            assertThat(findings(copy, renamed(one, pack.id() + "-", Values.NONE))).isEmpty();
+            assertThat(findings(copy, renamed(one, pack.id() + "-", Values.NONE)))
+                    .isEmpty();
             found.forEach(finding -> fired.add(finding.text().key()));
         }
-        assertThat(fired).containsExactlyInAnyOrderElementsOf(copy.file().rules().stream().map(copy::code).toList());
+        assertThat(fired)
+                .containsExactlyInAnyOrderElementsOf(
+                        copy.file().rules().stream().map(copy::code).toList());
     }
 
     private static PackFile template(IndustryPack pack) {
@@ -88,34 +97,53 @@ class PackTemplatesTest {
 
     /** No pack has a rule for "take-out", so these cases ask for the verdict. */
     private static List<Finding> findings(IndustryPack pack, RandomCases.Case one) {
-        return one.step().name().equals("take-out") ? pack.verdictReasons(one.item()) : pack.checkStep(one.step(), one.item());
+        return one.step().name().equals("take-out")
+                ? pack.verdictReasons(one.item())
+                : pack.checkStep(one.step(), one.item());
     }
 
     private static List<String> said(List<Finding> findings, PackTexts texts) {
-        return findings.stream().map(finding -> finding.severity() + " " + texts.say(finding.text())).toList();
+        return findings.stream()
+                .map(finding -> finding.severity() + " " + texts.say(finding.text()))
+                .toList();
     }
 
     /** Without settings, and without the clearings of partners, which the parts pack ignores in Java. */
     private static RandomCases.Case renamed(RandomCases.Case one, String prefix, Values product) {
         ItemContext item = one.item();
-        return new RandomCases.Case(renamed(one.step(), prefix), new ItemContext(
-                new ItemContext.Product(item.product().gtin(), item.product().name(), renamed(product, prefix)),
-                item.lot().map(lot -> new ItemContext.Lot(lot.label(), lot.made(), lot.expires(), lot.bestBefore(), renamed(lot.values(), prefix))),
-                item.status(),
-                item.flags(),
-                item.steps().stream().filter(step -> !step.name().equals("clear") || step.by().isBrand()).map(step -> renamed(step, prefix)).toList(),
-                Map.of(),
-                Values.NONE,
-                item.now(),
-                item.today()));
+        return new RandomCases.Case(
+                renamed(one.step(), prefix),
+                new ItemContext(
+                        new ItemContext.Product(
+                                item.product().gtin(), item.product().name(), renamed(product, prefix)),
+                        item.lot()
+                                .map(lot -> new ItemContext.Lot(
+                                        lot.label(),
+                                        lot.made(),
+                                        lot.expires(),
+                                        lot.bestBefore(),
+                                        renamed(lot.values(), prefix))),
+                        item.status(),
+                        item.flags(),
+                        item.steps().stream()
+                                .filter(step -> !step.name().equals("clear")
+                                        || step.by().isBrand())
+                                .map(step -> renamed(step, prefix))
+                                .toList(),
+                        Map.of(),
+                        Values.NONE,
+                        item.now(),
+                        item.today()));
     }
 
     private static ProcessStep renamed(ProcessStep step, String prefix) {
         String name = ProcessStep.PLATFORM_STEPS.contains(step.name()) ? step.name() : prefix + step.name();
-        return new ProcessStep(name, step.at(), step.region(), step.city(), step.by(), step.to(), renamed(step.values(), prefix));
+        return new ProcessStep(
+                name, step.at(), step.region(), step.city(), step.by(), step.to(), renamed(step.values(), prefix));
     }
 
     private static Values renamed(Values values, String prefix) {
-        return new Values(values.byId().entrySet().stream().collect(Collectors.toMap(value -> prefix + value.getKey(), Map.Entry::getValue)));
+        return new Values(values.byId().entrySet().stream()
+                .collect(Collectors.toMap(value -> prefix + value.getKey(), Map.Entry::getValue)));
     }
 }

@@ -1,16 +1,5 @@
 package com.jitrace.acceptance.packs;
 
-import java.time.ZoneOffset;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.time.LocalDate;
-import java.util.List;
-import java.time.Instant;
-import java.util.HashMap;
-import java.time.Duration;
-import java.util.stream.Collectors;
-import java.util.Random;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.IndustryPack;
@@ -20,24 +9,60 @@ import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Values;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws items with a history and a next step for one pack. Values come from few candidates, so that limits are often met exactly. */
 final class RandomCases {
     private static final Instant START = Instant.parse("2027-02-01T09:00:00Z");
     private static final int HISTORY_STEPS_MAX = 7;
-    private static final List<String> USUAL_STEPS = List.of("release", "ship", "ship", "receive", "sell", "return", "build-in", "take-out");
-    private static final List<String> PLATFORM_STEPS = ProcessStep.PLATFORM_STEPS.stream().sorted().toList();
+    private static final List<String> USUAL_STEPS =
+            List.of("release", "ship", "ship", "receive", "sell", "return", "build-in", "take-out");
+    private static final List<String> PLATFORM_STEPS =
+            ProcessStep.PLATFORM_STEPS.stream().sorted().toList();
     private static final List<String> REGIONS = List.of("", "DE-BY", "DE-BY", "DE-HH", "FR-IDF", "US-CA", "CN-SC");
     private static final List<String> PARTIES = List.of("brand", "brand", "dealer", "shop");
-    private static final List<String> TEXTS = List.of("de", "DE", "fr", "US", "DE, AT", "2648", "2405", "It's {0}", "SC00000000000000", "GB/T 20821", "https://a.example/");
-    private static final List<String> NUMBERS = List.of("-18", "0", "1", "2", "2.0", "8", "10", "10.5", "20", "21", "25", "30", "200", "2020", "2023", "2025");
-    private static final List<Duration> PAUSES = Stream.of("PT0S", "PT0S", "PT0.001S", "PT4H", "P1D", "P2D", "P10D", "P400D").map(Duration::parse).toList();
+    private static final List<String> TEXTS = List.of(
+            "de",
+            "DE",
+            "fr",
+            "US",
+            "DE, AT",
+            "2648",
+            "2405",
+            "It's {0}",
+            "SC00000000000000",
+            "GB/T 20821",
+            "https://a.example/");
+    private static final List<String> NUMBERS = List.of(
+            "-18", "0", "1", "2", "2.0", "8", "10", "10.5", "20", "21", "25", "30", "200", "2020", "2023", "2025");
+    private static final List<Duration> PAUSES = Stream.of(
+                    "PT0S", "PT0S", "PT0.001S", "PT4H", "P1D", "P2D", "P10D", "P400D")
+            .map(Duration::parse)
+            .toList();
 
     record Case(ProcessStep step, ItemContext item) {
         /** Once the step is final. */
         ItemContext after() {
-            return new ItemContext(item.product(), item.lot(), item.status(), item.flags(), Stream.concat(item.steps().stream(), Stream.of(step)).toList(),
-                    item.passport(), item.settings(), item.now(), item.today());
+            return new ItemContext(
+                    item.product(),
+                    item.lot(),
+                    item.status(),
+                    item.flags(),
+                    Stream.concat(item.steps().stream(), Stream.of(step)).toList(),
+                    item.passport(),
+                    item.settings(),
+                    item.now(),
+                    item.today());
         }
     }
 
@@ -53,24 +78,31 @@ final class RandomCases {
 
     Case next() {
         now = START;
-        List<ProcessStep> history = Stream.generate(this::step).limit(random.nextInt(HISTORY_STEPS_MAX + 1)).toList();
+        List<ProcessStep> history = Stream.generate(this::step)
+                .limit(random.nextInt(HISTORY_STEPS_MAX + 1))
+                .toList();
         ProcessStep step = step();
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
-        ItemContext.Lot lot = new ItemContext.Lot("L1", day(today), day(today), day(today), values(pack.lotAttributes()));
+        ItemContext.Lot lot =
+                new ItemContext.Lot("L1", day(today), day(today), day(today), values(pack.lotAttributes()));
         List<ProductAttribute> ofPassport = pack.passport().filter(type -> random.nextInt(4) == 0).stream()
                 .flatMap(type -> type.fields().stream())
                 .map(PassportField::attribute)
                 .toList();
-        return new Case(step, new ItemContext(
-                new ItemContext.Product("09520123456788", "Product", product()),
-                Optional.of(lot).filter(any -> random.nextInt(5) > 0),
-                pick(List.of(ItemContext.Status.values())),
-                Stream.of(ItemContext.Flag.values()).filter(flag -> random.nextInt(5) == 0).collect(Collectors.toSet()),
-                history,
-                values(ofPassport).byId(),
-                values(pack.settings()),
-                now,
-                today));
+        return new Case(
+                step,
+                new ItemContext(
+                        new ItemContext.Product("09520123456788", "Product", product()),
+                        Optional.of(lot).filter(any -> random.nextInt(5) > 0),
+                        pick(List.of(ItemContext.Status.values())),
+                        Stream.of(ItemContext.Flag.values())
+                                .filter(flag -> random.nextInt(5) == 0)
+                                .collect(Collectors.toSet()),
+                        history,
+                        values(ofPassport).byId(),
+                        values(pack.settings()),
+                        now,
+                        today));
     }
 
     /** One that the platform would have saved. */
@@ -83,13 +115,26 @@ final class RandomCases {
 
     private ProcessStep step() {
         now = now.plus(pick(PAUSES));
-        String name = random.nextBoolean() ? pick(pack.businessSteps()).id() : pick(random.nextInt(5) > 0 ? USUAL_STEPS : PLATFORM_STEPS);
+        String name = random.nextBoolean()
+                ? pick(pack.businessSteps()).id()
+                : pick(random.nextInt(5) > 0 ? USUAL_STEPS : PLATFORM_STEPS);
         List<ProductAttribute> attributes = Stream.concat(
-                        pack.businessSteps().stream().filter(own -> own.id().equals(name)).map(BusinessStep::attributes),
-                        Stream.of(Act.values()).filter(act -> act.id().equals(name)).map(pack::stepAttributes))
+                        pack.businessSteps().stream()
+                                .filter(own -> own.id().equals(name))
+                                .map(BusinessStep::attributes),
+                        Stream.of(Act.values())
+                                .filter(act -> act.id().equals(name))
+                                .map(pack::stepAttributes))
                 .flatMap(List::stream)
                 .toList();
-        return new ProcessStep(name, now, pick(REGIONS), "", party(), name.equals("ship") ? Optional.of(party()) : Optional.empty(), values(attributes));
+        return new ProcessStep(
+                name,
+                now,
+                pick(REGIONS),
+                "",
+                party(),
+                name.equals("ship") ? Optional.of(party()) : Optional.empty(),
+                values(attributes));
     }
 
     private ProcessStep.Party party() {
@@ -105,7 +150,11 @@ final class RandomCases {
     Values values(List<ProductAttribute> attributes) {
         Map<String, String> values = new HashMap<>();
         for (ProductAttribute attribute : attributes) {
-            List<String> valid = validValues.computeIfAbsent(attribute, first -> candidates(first.type()).stream().filter(value -> first.check(value).isEmpty()).toList());
+            List<String> valid = validValues.computeIfAbsent(
+                    attribute,
+                    first -> candidates(first.type()).stream()
+                            .filter(value -> first.check(value).isEmpty())
+                            .toList());
             if (!valid.isEmpty() && random.nextInt(attribute.required() ? 10 : 3) > 0) {
                 values.put(attribute.id(), pick(valid));
             }

@@ -1,21 +1,7 @@
 package com.jitrace.acceptance.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.UncheckedIOException;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.io.InputStream;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.net.URL;
-import java.net.URLClassLoader;
+
 import com.jitrace.rules.OutsideData;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Circumstances;
@@ -26,6 +12,21 @@ import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Report;
 import com.jitrace.spi.packfile.JarPack;
 import com.jitrace.spi.packfile.PackFileReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each shipped pack answers as its jar of the last release, in which all fields and rules were Java. */
 class ReleasedPacksTest {
@@ -50,7 +51,10 @@ class ReleasedPacksTest {
         Path jar = OutsideData.path("released/e7ee92f2/packs/" + pack.id() + "-pack.jar");
         OutsideData.require(jar);
         try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, new OnlyTheInterface())) {
-            IndustryPack released = loader.loadClass(pack.getClass().getName()).asSubclass(IndustryPack.class).getConstructor().newInstance();
+            IndustryPack released = loader.loadClass(pack.getClass().getName())
+                    .asSubclass(IndustryPack.class)
+                    .getConstructor()
+                    .newInstance();
             assertThat(released).isNotInstanceOf(JarPack.class);
             assertThat(declarations(pack)).isEqualTo(declarations(released));
             assertSameTexts(pack, released);
@@ -59,17 +63,30 @@ class ReleasedPacksTest {
     }
 
     private static List<Object> declarations(IndustryPack pack) {
-        return List.of(pack.id(), pack.name(), pack.attributes(), pack.lotAttributes(), pack.settings(),
-                Stream.of(Act.values()).map(pack::stepAttributes).toList(), pack.businessSteps(), pack.reports(), pack.languages(),
-                pack.consumerPanel(), pack.examples(), pack.passport(), pack.requiresQrCode());
+        return List.of(
+                pack.id(),
+                pack.name(),
+                pack.attributes(),
+                pack.lotAttributes(),
+                pack.settings(),
+                Stream.of(Act.values()).map(pack::stepAttributes).toList(),
+                pack.businessSteps(),
+                pack.reports(),
+                pack.languages(),
+                pack.consumerPanel(),
+                pack.examples(),
+                pack.passport(),
+                pack.requiresQrCode());
     }
 
     /** Chinese words follow the glossary, which has changed some, so only their keys are compared. */
     private static void assertSameTexts(IndustryPack pack, IndustryPack released) {
         Stream.concat(Stream.of(Locale.ENGLISH), pack.languages().stream())
-                .forEach(language -> assertThat(PackTexts.of(pack, language).all()).isEqualTo(PackTexts.of(released, language).all()));
+                .forEach(language -> assertThat(PackTexts.of(pack, language).all())
+                        .isEqualTo(PackTexts.of(released, language).all()));
         assertThat(PackTexts.of(pack, Locale.SIMPLIFIED_CHINESE).all().keySet())
-                .isEqualTo(PackTexts.of(released, Locale.SIMPLIFIED_CHINESE).all().keySet());
+                .isEqualTo(
+                        PackTexts.of(released, Locale.SIMPLIFIED_CHINESE).all().keySet());
     }
 
     private static void assertSameAnswers(IndustryPack pack, IndustryPack released) {
@@ -78,7 +95,9 @@ class ReleasedPacksTest {
         Set<String> codes = new TreeSet<>();
         for (int count = 0; count < CASES; count++) {
             RandomCases.Case one = cases.next();
-            assertThat(answers(pack, one, texts)).as(() -> "seed " + SEED + ", " + one).isEqualTo(answers(released, one, texts));
+            assertThat(answers(pack, one, texts))
+                    .as(() -> "seed " + SEED + ", " + one)
+                    .isEqualTo(answers(released, one, texts));
             Map<String, String> typed = cases.values(pack.attributes()).byId();
             assertThat(pack.checkTogether(typed)).isEqualTo(released.checkTogether(typed));
             Stream.concat(pack.checkStep(one.step(), one.item()).stream(), pack.verdictReasons(one.after()).stream())
@@ -100,7 +119,9 @@ class ReleasedPacksTest {
     }
 
     private static List<String> said(List<Finding> findings, PackTexts texts) {
-        return findings.stream().map(finding -> finding.severity() + " " + finding.text().key() + " " + texts.say(finding.text())).toList();
+        return findings.stream()
+                .map(finding -> finding.severity() + " " + finding.text().key() + " " + texts.say(finding.text()))
+                .toList();
     }
 
     private static List<String> codesInFile(IndustryPack pack) {

@@ -1,18 +1,18 @@
 package com.jitrace.app.exchange.webhook;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
 import com.jitrace.app.outbound.OutboundRequest;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
 import jakarta.json.JsonObjectBuilder;
-import java.time.Instant;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Collectors;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What it takes to write into one group chat. Both parts are secrets, so they are never shown or logged.
@@ -38,7 +38,9 @@ record ChatAccess(ChatFormat format, String address, String signingSecret) {
     /** How many of the first messages fit into one; at least one. */
     int fitting(List<String> messages) {
         int count = 1;
-        while (count < messages.size() && bytes(format.escaped(String.join("\n\n", messages.subList(0, count + 1)))).length <= TEXT_BYTES_MAX) {
+        while (count < messages.size()
+                && bytes(format.escaped(String.join("\n\n", messages.subList(0, count + 1)))).length
+                        <= TEXT_BYTES_MAX) {
             count++;
         }
         return count;
@@ -50,12 +52,17 @@ record ChatAccess(ChatFormat format, String address, String signingSecret) {
         String target = address;
         if (!signingSecret.isEmpty() && format == ChatFormat.DINGTALK) {
             String sign = WebhookSecrets.hmac(bytes(signingSecret), now.toEpochMilli() + "\n" + signingSecret);
-            target += (address.contains("?") ? "&" : "?") + "timestamp=" + now.toEpochMilli() + "&sign=" + URLEncoder.encode(sign, StandardCharsets.UTF_8);
+            target += (address.contains("?") ? "&" : "?") + "timestamp=" + now.toEpochMilli() + "&sign="
+                    + URLEncoder.encode(sign, StandardCharsets.UTF_8);
         } else if (!signingSecret.isEmpty() && format == ChatFormat.FEISHU) {
             body.add("timestamp", Long.toString(now.getEpochSecond()))
                     .add("sign", WebhookSecrets.hmac(bytes(now.getEpochSecond() + "\n" + signingSecret), ""));
         }
-        return OutboundRequest.of("POST", URI.create(target), Map.of("Content-Type", "application/json; charset=utf-8"), bytes(body.build().toString()));
+        return OutboundRequest.of(
+                "POST",
+                URI.create(target),
+                Map.of("Content-Type", "application/json; charset=utf-8"),
+                bytes(body.build().toString()));
     }
 
     /** An error page may quote the address, and the log shows the answer. */
@@ -64,7 +71,9 @@ record ChatAccess(ChatFormat format, String address, String signingSecret) {
         String tail = Stream.of(whole.getRawPath(), whole.getRawQuery(), whole.getPath(), whole.getQuery())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("/"));
-        return Stream.concat(Stream.of(tail.split("[/&]")).map(part -> part.substring(part.indexOf('=') + 1)), Stream.of(signingSecret))
+        return Stream.concat(
+                        Stream.of(tail.split("[/&]")).map(part -> part.substring(part.indexOf('=') + 1)),
+                        Stream.of(signingSecret))
                 .filter(part -> part.length() >= SECRET_CHARACTERS_MIN)
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .reduce(answer, (text, part) -> text.replace(part, "…"));

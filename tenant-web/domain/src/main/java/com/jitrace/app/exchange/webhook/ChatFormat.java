@@ -1,16 +1,16 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.outbound.OutboundAnswer;
-import java.util.Optional;
-import java.util.List;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonNumber;
-import com.jitrace.app.json.JsonInput;
 import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonException;
+import com.jitrace.app.json.JsonInput;
+import com.jitrace.app.outbound.OutboundAnswer;
 import jakarta.json.JsonArrayBuilder;
-import java.time.Duration;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObjectBuilder;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** A chat service that takes messages at a secret address. docs/integrate/webhooks.md names the sources. The names are stored. */
 public enum ChatFormat {
@@ -27,7 +27,9 @@ public enum ChatFormat {
 
     /** In each service "<" begins a mention, with which a partner's words could call a whole group. Only Slack has an escape for it. */
     String escaped(String text) {
-        return this == SLACK ? text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;") : text.replace('<', '＜');
+        return this == SLACK
+                ? text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+                : text.replace('<', '＜');
     }
 
     /** @param messages each a sentence, a line break and a link */
@@ -38,11 +40,16 @@ public enum ChatFormat {
             case SLACK -> body.add("text", text).add("mrkdwn", false);
             case TEAMS ->
                 body.add("type", "message")
-                        .add("attachments", JsonFactory.array().add(JsonFactory.object()
-                                .add("contentType", "application/vnd.microsoft.card.adaptive")
-                                .add("content", card(messages))));
-            case WECOM, DINGTALK -> body.add("msgtype", "text").add("text", JsonFactory.object().add("content", text));
-            case FEISHU -> body.add("msg_type", "text").add("content", JsonFactory.object().add("text", text));
+                        .add(
+                                "attachments",
+                                JsonFactory.array()
+                                        .add(JsonFactory.object()
+                                                .add("contentType", "application/vnd.microsoft.card.adaptive")
+                                                .add("content", card(messages))));
+            case WECOM, DINGTALK ->
+                body.add("msgtype", "text").add("text", JsonFactory.object().add("content", text));
+            case FEISHU ->
+                body.add("msg_type", "text").add("content", JsonFactory.object().add("text", text));
         };
     }
 
@@ -51,10 +58,15 @@ public enum ChatFormat {
         JsonArrayBuilder blocks = JsonFactory.array();
         for (String message : messages) {
             List<String> lines = message.lines().toList();
-            JsonObjectBuilder open = JsonFactory.object().add("type", "Action.OpenUrl").add("url", lines.getLast());
-            blocks.add(paragraph(run(lines.getFirst()))).add(paragraph(run(lines.getLast()).add("selectAction", open)));
+            JsonObjectBuilder open =
+                    JsonFactory.object().add("type", "Action.OpenUrl").add("url", lines.getLast());
+            blocks.add(paragraph(run(lines.getFirst())))
+                    .add(paragraph(run(lines.getLast()).add("selectAction", open)));
         }
-        return JsonFactory.object().add("type", "AdaptiveCard").add("version", "1.2").add("body", blocks);
+        return JsonFactory.object()
+                .add("type", "AdaptiveCard")
+                .add("version", "1.2")
+                .add("body", blocks);
     }
 
     private JsonObjectBuilder run(String text) {
@@ -62,7 +74,9 @@ public enum ChatFormat {
     }
 
     private static JsonObjectBuilder paragraph(JsonObjectBuilder run) {
-        return JsonFactory.object().add("type", "RichTextBlock").add("inlines", JsonFactory.array().add(run));
+        return JsonFactory.object()
+                .add("type", "RichTextBlock")
+                .add("inlines", JsonFactory.array().add(run));
     }
 
     /** WeCom, DingTalk and Feishu answer errors with status 200, so only the code 0 in the body is a success. */

@@ -1,14 +1,14 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import com.jitrace.app.organisation.notification.NotificationListener;
-import com.jitrace.app.organisation.notification.NewNotification;
-import java.util.Map;
 import com.jitrace.app.organisation.mail.MailSettings;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.NotificationListener;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Map;
 
 /** Queues a notification's sentence and link for each group chat that has chosen its topic. */
 @ApplicationScoped
@@ -19,7 +19,8 @@ class ChatNotificationListener implements NotificationListener {
     private final Clock clock;
 
     @Inject
-    ChatNotificationListener(ChatRepository chatRepository, MessageQueue messageQueue, MailSettings mailSettings, Clock clock) {
+    ChatNotificationListener(
+            ChatRepository chatRepository, MessageQueue messageQueue, MailSettings mailSettings, Clock clock) {
         this.chatRepository = chatRepository;
         this.messageQueue = messageQueue;
         this.mailSettings = mailSettings;
@@ -31,7 +32,8 @@ class ChatNotificationListener implements NotificationListener {
         for (Webhook webhook : chatRepository.all()) {
             webhook.chat().filter(chat -> chat.topics().contains(topic)).ifPresent(chat -> {
                 Texts texts = Texts.in(chat.language());
-                String sentence = news.critical() ? texts.say("webhook.critical", news.sentence(texts)) : news.sentence(texts);
+                String sentence =
+                        news.critical() ? texts.say("webhook.critical", news.sentence(texts)) : news.sentence(texts);
                 chatRepository.queue(webhook.id(), message(news.kind(), key, sentence, news.link()), clock.millis());
                 messageQueue.wakeAfterCommit();
             });
@@ -39,7 +41,11 @@ class ChatNotificationListener implements NotificationListener {
     }
 
     NewMessage test(String webhook, ChatSettings chat, String key) {
-        return message(MessageRows.TEST, key, Texts.in(chat.language()).say("webhook.chat-test"), "/console/connections.xhtml?id=" + webhook);
+        return message(
+                MessageRows.TEST,
+                key,
+                Texts.in(chat.language()).say("webhook.chat-test"),
+                "/console/connections.xhtml?id=" + webhook);
     }
 
     /** A group can admit only messages with a keyword, so each has the same first word. A partner's words cannot begin a line of their own. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.notification.NotificationTopic;
-import java.util.List;
 import com.jitrace.app.text.Language;
+import java.util.List;
 
 /** Which notifications a group chat gets, and how. */
 public record ChatSettings(ChatFormat format, Language language, List<NotificationTopic> topics) {

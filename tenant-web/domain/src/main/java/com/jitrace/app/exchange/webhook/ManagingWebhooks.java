@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.webhook;
 
-import java.util.function.Function;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -14,6 +13,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.hibernate.Session;
 
 /** Lets an organisation's administrators add, change, switch and delete webhooks. */
@@ -40,7 +40,13 @@ public class ManagingWebhooks {
     private final Clock clock;
 
     @Inject
-    ManagingWebhooks(WebhookChanges changes, MessageQueue queue, OutboundGuard guard, EventLog events, ChatRepository chatRepository, Clock clock) {
+    ManagingWebhooks(
+            WebhookChanges changes,
+            MessageQueue queue,
+            OutboundGuard guard,
+            EventLog events,
+            ChatRepository chatRepository,
+            Clock clock) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
@@ -57,7 +63,10 @@ public class ManagingWebhooks {
             return fault.get();
         }
         long afterEvent = events.lastNumber(admin.organisation());
-        return changes.add(admin, form, (session, grantor) -> queue.open(session, grantor, Webhook.Source.EVENTS, form, afterEvent))
+        return changes.add(
+                        admin,
+                        form,
+                        (session, grantor) -> queue.open(session, grantor, Webhook.Source.EVENTS, form, afterEvent))
                 .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
                 .orElse(new NotSaved("", "webhook.too-many"));
     }
@@ -82,13 +91,18 @@ public class ManagingWebhooks {
     /** The user takes the webhook over, and its pending messages are tried at once. */
     public Optional<NotSaved> change(String id, WebhookForm form) {
         SignedIn admin = changes.administrator();
-        return formatFault(admin, id, Optional.empty()).or(() -> fault(form)).or(() -> replace(admin, id, webhook -> form));
+        return formatFault(admin, id, Optional.empty())
+                .or(() -> fault(form))
+                .or(() -> replace(admin, id, webhook -> form));
     }
 
     /** The same for a chat. Pending messages keep their language. */
     public Optional<NotSaved> change(String id, ChatForm form) {
         SignedIn admin = changes.administrator();
-        boolean keepsAddress = form.url().isEmpty() || changes.find(admin, id).filter(webhook -> webhook.url().equals(form.url())).isPresent();
+        boolean keepsAddress = form.url().isEmpty()
+                || changes.find(admin, id)
+                        .filter(webhook -> webhook.url().equals(form.url()))
+                        .isPresent();
         return formatFault(admin, id, Optional.of(form.settings().format()))
                 .or(() -> keepsAddress ? Optional.empty() : addressFault(form.url()))
                 .or(form::fault)
@@ -97,7 +111,9 @@ public class ManagingWebhooks {
                     ChatAccess access = new ChatAccess(
                             stored.format(),
                             keepsAddress ? stored.address() : form.url(),
-                            keepsAddress && form.signingSecret().isEmpty() ? stored.signingSecret() : form.signingSecret());
+                            keepsAddress && form.signingSecret().isEmpty()
+                                    ? stored.signingSecret()
+                                    : form.signingSecret());
                     chatRepository.store(id, form.settings(), access);
                     return form.asWebhook(access);
                 }));
@@ -115,7 +131,13 @@ public class ManagingWebhooks {
         Grantor grantor = changes.grantor(admin);
         boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
                     WebhookForm form = change.apply(webhook);
-                    new WebhookRows(session).set(id, "label = ?, url = ?, types = ?", form.name(), form.url(), String.join("\n", form.types()));
+                    new WebhookRows(session)
+                            .set(
+                                    id,
+                                    "label = ?, url = ?, types = ?",
+                                    form.name(),
+                                    form.url(),
+                                    String.join("\n", form.types()));
                     return restart(session, grantor, webhook);
                 })
                 .isPresent();
@@ -165,7 +187,11 @@ public class ManagingWebhooks {
         SignedIn admin = changes.administrator();
         return changes.find(admin, id)
                 .filter(webhook -> webhook.chat().isEmpty())
-                .flatMap(found -> changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_SECRET, (session, webhook) -> queue.renewSecret(session, webhook.id())));
+                .flatMap(found -> changes.apply(
+                        admin,
+                        id,
+                        SecurityEvent.Kind.WEBHOOK_SECRET,
+                        (session, webhook) -> queue.renewSecret(session, webhook.id())));
     }
 
     public boolean delete(String id) {

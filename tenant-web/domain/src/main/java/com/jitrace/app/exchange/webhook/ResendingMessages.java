@@ -1,10 +1,10 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -26,7 +26,12 @@ public class ResendingMessages {
     private final ChatNotificationListener chats;
 
     @Inject
-    ResendingMessages(UnitOfWork unitOfWork, Team team, MessageQueue queue, SendingMessages sending, ChatNotificationListener chats) {
+    ResendingMessages(
+            UnitOfWork unitOfWork,
+            Team team,
+            MessageQueue queue,
+            SendingMessages sending,
+            ChatNotificationListener chats) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.queue = queue;

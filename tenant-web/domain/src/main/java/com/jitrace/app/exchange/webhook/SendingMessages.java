@@ -43,7 +43,13 @@ class SendingMessages {
     private final Clock clock;
 
     @Inject
-    SendingMessages(Databases databases, WebhookSecrets secrets, OutboundGuard guard, Events events, ChatRepository chatRepository, Clock clock) {
+    SendingMessages(
+            Databases databases,
+            WebhookSecrets secrets,
+            OutboundGuard guard,
+            Events events,
+            ChatRepository chatRepository,
+            Clock clock) {
         this.databases = databases;
         this.secrets = secrets;
         this.guard = guard;
@@ -67,7 +73,8 @@ class SendingMessages {
                 new WebhookRows(session)
                         .lock(id)
                         .filter(webhook -> webhook.leaseUntil() == leased.until())
-                        .ifPresent(webhook -> store(session, webhook, leased.call().messages(), tried));
+                        .ifPresent(
+                                webhook -> store(session, webhook, leased.call().messages(), tried));
                 return true;
             });
         });
@@ -95,7 +102,8 @@ class SendingMessages {
 
     private Optional<Leased> lease(Session session, Webhook webhook) {
         long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
-        List<MessageRows.Outgoing> due = new MessageRows(session, webhook.id()).due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
+        List<MessageRows.Outgoing> due = new MessageRows(session, webhook.id())
+                .due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
         if (due.isEmpty()) {
             return Optional.empty();
         }
@@ -110,24 +118,32 @@ class SendingMessages {
         ChatAccess chat = chatRepository.access(webhook).orElseThrow();
         List<String> texts = due.stream().map(MessageRows.Outgoing::body).toList();
         int count = chat.fitting(texts);
-        return new Call(due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
+        return new Call(
+                due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
     }
 
     private Tried post(Call call) {
         long at = clock.millis();
         try {
-            OutboundAnswer answer = guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
-            String text = call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
+            OutboundAnswer answer =
+                    guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
+            String text =
+                    call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
             Optional<ChatFormat> format = call.chat().map(ChatAccess::format);
             Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
             String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
             return new Tried(
-                    new WebhookAttempt(at, clock.millis() - at, answer.status(), pause.isPresent() ? "webhook.chat-too-fast" : refusal,
+                    new WebhookAttempt(
+                            at,
+                            clock.millis() - at,
+                            answer.status(),
+                            pause.isPresent() ? "webhook.chat-too-fast" : refusal,
                             text.replaceAll("\\p{Cc}+", " ")),
                     pause.isPresent() ? RetrySchedule.TOO_MANY_REQUESTS : answer.status(),
                     pause.map(asked -> Long.toString(asked.toSeconds())).or(() -> answer.header("Retry-After")));
         } catch (OutboundFailure e) {
-            return new Tried(new WebhookAttempt(at, clock.millis() - at, 0, e.reason().textKey(), ""), 0, Optional.empty());
+            return new Tried(
+                    new WebhookAttempt(at, clock.millis() - at, 0, e.reason().textKey(), ""), 0, Optional.empty());
         }
     }
 
@@ -136,12 +152,16 @@ class SendingMessages {
         if (tried.attempt().succeeded()) {
             messages.forEach(message -> new MessageRows(session, webhook.id())
                     .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
-            rows.set(webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
+            rows.set(
+                    webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
         } else {
             storeFailure(session, webhook, messages, tried);
         }
         if (webhook.chat().isPresent()) {
-            rows.set(webhook.id(), "paused_until = GREATEST(paused_until, ?)", clock.millis() + ChatAccess.PAUSE.toMillis());
+            rows.set(
+                    webhook.id(),
+                    "paused_until = GREATEST(paused_until, ?)",
+                    clock.millis() + ChatAccess.PAUSE.toMillis());
         }
     }
 
@@ -169,7 +189,11 @@ class SendingMessages {
                 messages.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
                 publish(session, webhook, WebhookFailed.Kind.GIVEN_UP);
             } else {
-                messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now + retry.get().toMillis());
+                messages.tried(
+                        message.id(),
+                        tried.attempt(),
+                        LoggedMessage.State.PENDING,
+                        now + retry.get().toMillis());
                 if (now - since >= NOTIFIED_AFTER.toMillis()) {
                     publish(session, webhook, WebhookFailed.Kind.FAILING);
                 }

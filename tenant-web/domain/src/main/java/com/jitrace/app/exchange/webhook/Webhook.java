@@ -1,13 +1,13 @@
 package com.jitrace.app.exchange.webhook;
 
-import java.util.Optional;
+import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.organisation.grantor.Grantor;
 import java.net.URI;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An address that gets signed messages, or a group chat. Times are milliseconds since 1970, or 0.
@@ -75,7 +75,9 @@ public record Webhook(
         String format = row.getString("chat_format");
         Optional<ChatSettings> chat = format.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ChatSettings(ChatFormat.valueOf(format), new Language(row.getString("chat_language")),
+                : Optional.of(new ChatSettings(
+                        ChatFormat.valueOf(format),
+                        new Language(row.getString("chat_language")),
                         types.stream().map(NotificationTopic::valueOf).toList()));
         return new Webhook(
                 row.getString("id"),

@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.text.Texts;
+
 /**
  * The content of a notification.
  *

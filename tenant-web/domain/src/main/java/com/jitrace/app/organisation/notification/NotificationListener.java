@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.notification;
 
-
 /** Learns of the notifications for groups of people, never of those for one person or about security. */
 public interface NotificationListener {
     /**

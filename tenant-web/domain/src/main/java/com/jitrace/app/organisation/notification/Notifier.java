@@ -23,7 +23,8 @@ public final class Notifier implements Subscriber {
         }
 
         public Message criticalIf(boolean critical) {
-            return new Message(to, new NewNotification(content.kind(), content.argument(), content.link(), critical), hourlyTopic);
+            return new Message(
+                    to, new NewNotification(content.kind(), content.argument(), content.link(), critical), hourlyTopic);
         }
 
         public Optional<Message> onlyIf(boolean wanted) {

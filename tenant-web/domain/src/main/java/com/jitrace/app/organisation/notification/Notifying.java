@@ -1,8 +1,5 @@
 package com.jitrace.app.organisation.notification;
 
-import java.util.Optional;
-import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.Any;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.Secrets;
@@ -12,10 +9,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -29,7 +29,12 @@ public class Notifying {
     private final List<NotificationListener> listeners;
 
     @Inject
-    Notifying(Databases databases, Accounts accounts, Clock clock, Organisations organisations, @Any Instance<NotificationListener> listeners) {
+    Notifying(
+            Databases databases,
+            Accounts accounts,
+            Clock clock,
+            Organisations organisations,
+            @Any Instance<NotificationListener> listeners) {
         this.listeners = listeners.stream().toList();
         this.databases = databases;
         this.accounts = accounts;
@@ -39,7 +44,12 @@ public class Notifying {
 
     public void accounts(
             OrganisationId organisation, List<String> accountIds, StoredEvent source, NewNotification news) {
-        store(organisation, accountIds, source, account -> new Notification(account, news, clock.millis()), Optional.empty());
+        store(
+                organisation,
+                accountIds,
+                source,
+                account -> new Notification(account, news, clock.millis()),
+                Optional.empty());
     }
 
     /** Notifies the organisation's people with one of these roles. */
@@ -48,7 +58,12 @@ public class Notifying {
     }
 
     private void group(OrganisationId organisation, List<String> accountIds, StoredEvent source, NewNotification news) {
-        store(organisation, accountIds, source, account -> new Notification(account, news, clock.millis()), Optional.of(news));
+        store(
+                organisation,
+                accountIds,
+                source,
+                account -> new Notification(account, news, clock.millis()),
+                Optional.of(news));
     }
 
     /** The same by mail only, about something that their pages show anyway. */
@@ -57,7 +72,8 @@ public class Notifying {
                 organisation,
                 List.of(""),
                 source,
-                nobody -> new Notification(nobody, news, clock.millis()).forColleagues(roles), Optional.of(news));
+                nobody -> new Notification(nobody, news, clock.millis()).forColleagues(roles),
+                Optional.of(news));
     }
 
     public void send(OrganisationId organisation, StoredEvent event, Notifier.Message message) {
@@ -76,7 +92,8 @@ public class Notifying {
                         organisation,
                         List.of(to.accountId()),
                         source,
-                        account -> new Notification(account, news, clock.millis()).forColleagues(to.roles()), Optional.of(news));
+                        account -> new Notification(account, news, clock.millis()).forColleagues(to.roles()),
+                        Optional.of(news));
             case Addressees.InOrganisations to ->
                 to.organisations().forEach(other -> roles(other, to.roles(), source, news));
             case Addressees.AtSupplier to -> supplier(organisation, to.party(), source, news);
@@ -96,7 +113,8 @@ public class Notifying {
     private void suppliersOrAdministrators(OrganisationId supplier, StoredEvent source, NewNotification news) {
         List<String> readers = accounts.having(supplier, Set.of(Role.SUPPLIER));
         if (readers.isEmpty()) {
-            group(supplier,
+            group(
+                    supplier,
                     accounts.administrators(supplier),
                     source,
                     new NewNotification("supply.no-reader", news.argument(), "/console/team.xhtml"));
@@ -116,8 +134,11 @@ public class Notifying {
         databases.of(organisation, session -> {
             List<String> notified = Sql.of("SELECT account_id FROM notice WHERE source = ?", source)
                     .texts(session);
-            List<String> others = accountIds.stream().filter(account -> !notified.contains(account)).toList();
-            others.forEach(account -> session.persist(notification.apply(account).from(source)));
+            List<String> others = accountIds.stream()
+                    .filter(account -> !notified.contains(account))
+                    .toList();
+            others.forEach(
+                    account -> session.persist(notification.apply(account).from(source)));
             if (accountIds.isEmpty() || !others.isEmpty()) {
                 forGroup.ifPresent(news -> NotificationTopic.of(news.kind())
                         .ifPresent(topic -> listeners.forEach(listener -> listener.notified(topic, news, source))));

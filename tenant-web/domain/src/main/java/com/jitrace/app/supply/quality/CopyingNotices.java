@@ -99,7 +99,13 @@ class CopyingNotices implements Subscriber {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
                 session.persist(copy);
                 new Register(session).keep(copy, "", message.items(), 0);
-                events.publish(session, new NoticeReceived(delivery.id(), supplierName, copy.about(), copy.finding().severity()));
+                events.publish(
+                        session,
+                        new NoticeReceived(
+                                delivery.id(),
+                                supplierName,
+                                copy.about(),
+                                copy.finding().severity()));
             }
             return concerned;
         });

@@ -1,14 +1,18 @@
 package com.jitrace.app.supply.quality;
 
-import org.jspecify.annotations.Nullable;
 import com.jitrace.app.organisation.event.DomainEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A supplier's quality notice has reached the manufacturer.
  *
  * @param severity missing in the events of release 0.4
  */
-public record NoticeReceived(String notice, String supplierName, String about, @Nullable Severity severity) implements DomainEvent {
+public record NoticeReceived(
+        String notice,
+        String supplierName,
+        String about,
+        @Nullable Severity severity) implements DomainEvent {
     public static final String TYPE = "quality.notice-received";
 
     @Override

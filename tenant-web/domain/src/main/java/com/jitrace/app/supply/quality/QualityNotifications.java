@@ -28,7 +28,8 @@ class QualityNotifications {
                                 .get(
                                         "quality.told",
                                         received.supplierName() + " · " + received.about(),
-                                        page(received.notice())).criticalIf(received.severity() == Severity.CRITICAL))
+                                        page(received.notice()))
+                                .criticalIf(received.severity() == Severity.CRITICAL))
                 .on(
                         NoticeChanged.TYPE,
                         NoticeChanged.class,

@@ -63,7 +63,13 @@ class ReceivingWarnings {
                     QualityNotice notice = new QualityNotice(
                             unitOfWork.newId(), partNames(session, further), "", warning.fault(), "", unitOfWork.now());
                     add(session, notice.passedOn(supplier.id(), source, cause), further);
-                    events.publish(session, new NoticeReceived(notice.id(), supplierName, notice.about(), notice.finding().severity()));
+                    events.publish(
+                            session,
+                            new NoticeReceived(
+                                    notice.id(),
+                                    supplierName,
+                                    notice.about(),
+                                    notice.finding().severity()));
                 }
             });
             return true;

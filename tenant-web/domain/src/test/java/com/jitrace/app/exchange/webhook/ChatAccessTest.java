@@ -1,14 +1,15 @@
 package com.jitrace.app.exchange.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.outbound.OutboundAnswer;
-import java.util.Map;
-import java.util.List;
-import jakarta.json.JsonObject;
+
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.outbound.OutboundAnswer;
+import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,8 +21,10 @@ class ChatAccessTest {
     @Test
     void signaturesFollowTheServicesRecipes() {
         assertThat(access(ChatFormat.DINGTALK).request(MESSAGE, NOW).address())
-                .hasToString("https://chat.example/send?access_token=abc&timestamp=1798361000123&sign=JKzvufenhQBURMk5KngtCV0iuqPRV9EJVNOUyobx0y4%3D");
-        JsonObject body = JsonFactory.read(new String(access(ChatFormat.FEISHU).request(MESSAGE, NOW).body(), StandardCharsets.UTF_8));
+                .hasToString(
+                        "https://chat.example/send?access_token=abc&timestamp=1798361000123&sign=JKzvufenhQBURMk5KngtCV0iuqPRV9EJVNOUyobx0y4%3D");
+        JsonObject body = JsonFactory.read(
+                new String(access(ChatFormat.FEISHU).request(MESSAGE, NOW).body(), StandardCharsets.UTF_8));
         assertThat(body.getString("timestamp")).isEqualTo("1798361000");
         assertThat(body.getString("sign")).isEqualTo("KznRbVi/Oo9aY/ygxLA6nEloX4EWIGlfqwPTaTHHa28=");
     }
@@ -34,9 +37,21 @@ class ChatAccessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ok", "<html>Sign in to the network</html>", "[]", "{}", "{\"errcode\":\"0\"}", "{\"errcode\":0.5}", "{\"code\":0}", "{\"errcode\":0"})
+    @ValueSource(
+            strings = {
+                "",
+                "ok",
+                "<html>Sign in to the network</html>",
+                "[]",
+                "{}",
+                "{\"errcode\":\"0\"}",
+                "{\"errcode\":0.5}",
+                "{\"code\":0}",
+                "{\"errcode\":0"
+            })
     void onlyTheCodeZeroIsASuccess(String body) {
-        assertThat(ChatFormat.WECOM.refuses(new OutboundAnswer(200, Map.of(), body.getBytes(StandardCharsets.UTF_8)))).isTrue();
+        assertThat(ChatFormat.WECOM.refuses(new OutboundAnswer(200, Map.of(), body.getBytes(StandardCharsets.UTF_8))))
+                .isTrue();
     }
 
     @Test

@@ -1,37 +1,39 @@
 package com.jitrace.app.exchange.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.util.function.Supplier;
-import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.tenancy.Sql;
+
 import com.jitrace.app.organisation.account.Role;
-import java.util.Optional;
-import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import com.jitrace.app.organisation.notification.Notification;
-import com.jitrace.app.supply.quality.NoticeReceived;
-import com.jitrace.app.organisation.mail.MailSettings;
-import java.util.List;
-import com.jitrace.app.text.Language;
-import java.util.stream.IntStream;
 import com.jitrace.app.organisation.event.Events;
-import java.time.Duration;
-import com.jitrace.app.organisation.tenancy.Databases;
-import java.util.ArrayList;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.notification.Notification;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.quality.NoticeReceived;
+import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.text.Language;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicLong;
-import com.jitrace.app.supply.quality.Severity;
 
 class SendingToChatsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Chatting").shared();
+    private static final TestOrganisation BRAND =
+            TestOrganisation.brand(APPLICATION, "Chatting").shared();
     private static final AtomicLong KEYS = new AtomicLong();
     private static final Addressees STAFF = Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER);
     private static final String LINK = "/console/home.xhtml";
@@ -44,7 +46,8 @@ class SendingToChatsTest {
 
     @AfterEach
     void close() {
-        asAdmin(listing::all).forEach(one -> asAdmin(() -> managing.delete(one.webhook().id())));
+        asAdmin(listing::all)
+                .forEach(one -> asAdmin(() -> managing.delete(one.webhook().id())));
         chats.forEach(TestChat::close);
     }
 
@@ -68,7 +71,10 @@ class SendingToChatsTest {
         tell("<!channel> <@all>\n<at user_id=\"all\"></at> &lt;");
         APPLICATION.sendWebhooks();
         String text = chat.take().getFirst();
-        assertThat(text).doesNotContain("<").hasLineCount(2).contains(format == ChatFormat.SLACK ? "&amp;lt;" : "＜@all>");
+        assertThat(text)
+                .doesNotContain("<")
+                .hasLineCount(2)
+                .contains(format == ChatFormat.SLACK ? "&amp;lt;" : "＜@all>");
     }
 
     @ParameterizedTest
@@ -84,7 +90,8 @@ class SendingToChatsTest {
         assertThat(states()).containsExactly(LoggedMessage.State.PENDING);
 
         APPLICATION.clock().move(Duration.ofHours(2));
-        assertThat(asAdmin(() -> managing.change(id, form(chat, chat.url(), Language.ENGLISH)))).isEmpty();
+        assertThat(asAdmin(() -> managing.change(id, form(chat, chat.url(), Language.ENGLISH))))
+                .isEmpty();
         APPLICATION.sendWebhooks();
         assertThat(chat.take()).singleElement().asString().contains("L8");
     }
@@ -107,7 +114,8 @@ class SendingToChatsTest {
     @Test
     void aBacklogIsMergedInItsOrderAndPaced() {
         TestChat chat = add(ChatFormat.WECOM, Language.CHINESE);
-        List<String> lots = IntStream.range(0, 40).mapToObj(lot -> "批号<" + lot + "号").toList();
+        List<String> lots =
+                IntStream.range(0, 40).mapToObj(lot -> "批号<" + lot + "号").toList();
         lots.forEach(SendingToChatsTest::tell);
         APPLICATION.sendWebhooks();
         pass(ChatAccess.PAUSE.minusMillis(1));
@@ -126,12 +134,18 @@ class SendingToChatsTest {
         TestChat all = add(ChatFormat.SLACK, Language.ENGLISH);
         TestChat supply = new TestChat(ChatFormat.WECOM, APPLICATION.clock());
         chats.add(supply);
-        asAdmin(() -> managing.add(new ChatForm("", supply.url(), "", new ChatSettings(ChatFormat.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
+        asAdmin(() -> managing.add(new ChatForm(
+                "",
+                supply.url(),
+                "",
+                new ChatSettings(ChatFormat.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
         send(Addressees.person(BRAND.person(Role.BRAND_ADMIN).accountId()).get("quality.answered", "personal", LINK));
         send(STAFF.get("security.end", "security", LINK));
         send(STAFF.get("ownkey.lost", "", LINK));
         send(STAFF.get(Notification.DAILY_ALERT, "COPIED_CODE daily", LINK));
-        APPLICATION.the(Notifying.class).send(TestOrganisation.operator(APPLICATION).id(), event(), STAFF.get("quality.told", "foreign", LINK));
+        APPLICATION
+                .the(Notifying.class)
+                .send(TestOrganisation.operator(APPLICATION).id(), event(), STAFF.get("quality.told", "foreign", LINK));
         tell("quality");
         send(STAFF.get("despatch.differs", "DN-1", LINK));
         APPLICATION.sendWebhooks();
@@ -144,7 +158,9 @@ class SendingToChatsTest {
     void aCriticalNoticeSaysSoAndAnOlderEventHasNoSeverity() {
         TestChat chat = add(ChatFormat.FEISHU, Language.ENGLISH);
         APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
-            APPLICATION.the(Events.class).publish(session, new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
+            APPLICATION
+                    .the(Events.class)
+                    .publish(session, new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
             APPLICATION.the(Events.class).publish(session, new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
@@ -152,7 +168,9 @@ class SendingToChatsTest {
         APPLICATION.sendWebhooks();
         pass(ChatAccess.PAUSE);
         assertThat(String.join("\n", chat.take()))
-                .contains("[JiTrace] Critical: Quality notice from a supplier: Kugel · L9", "[JiTrace] Quality notice from a supplier: Kugel · L10");
+                .contains(
+                        "[JiTrace] Critical: Quality notice from a supplier: Kugel · L9",
+                        "[JiTrace] Quality notice from a supplier: Kugel · L10");
     }
 
     @Test
@@ -172,11 +190,16 @@ class SendingToChatsTest {
     void aChangeKeepsAddressAndSecretUnlessTheAddressIsNew(ChatFormat format) {
         TestChat chat = add(format, Language.ENGLISH);
         ChatSettings chinese = form(chat, "", Language.CHINESE).settings();
-        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", "", "", chinese)))).isEmpty();
+        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", "", "", chinese))))
+                .isEmpty();
         assertThat(test().succeeded()).isTrue();
-        assertThat(chat.take()).singleElement().asString().contains("测试消息", site + "/console/connections.xhtml?id=" + id);
+        assertThat(chat.take())
+                .singleElement()
+                .asString()
+                .contains("测试消息", site + "/console/connections.xhtml?id=" + id);
 
-        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", chat.url(), "", chinese)))).isEmpty();
+        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", chat.url(), "", chinese))))
+                .isEmpty();
         assertThat(test()).satisfies(attempt -> {
             assertThat(attempt.status()).isEqualTo(200);
             assertThat(attempt.failure()).isEqualTo("webhook.chat-refused");
@@ -187,8 +210,13 @@ class SendingToChatsTest {
     @Test
     void theDatabaseHoldsNeitherAddressNorSecretInClear() {
         add(ChatFormat.DINGTALK, Language.ENGLISH);
-        String stored = APPLICATION.the(Databases.class).of(BRAND.id(), Sql.of(
-                        "SELECT CONCAT_WS(' ', label, url, types, CONVERT(CONVERT(chat_wrapped_access USING latin1) USING utf8mb4) COLLATE utf8mb4_unicode_ci) FROM webhook WHERE id = ?", id)::texts)
+        String stored = APPLICATION
+                .the(Databases.class)
+                .of(
+                        BRAND.id(),
+                        Sql.of(
+                                "SELECT CONCAT_WS(' ', label, url, types, CONVERT(CONVERT(chat_wrapped_access USING latin1) USING utf8mb4) COLLATE utf8mb4_unicode_ci) FROM webhook WHERE id = ?",
+                                id)::texts)
                 .getFirst();
         assertThat(stored).contains("127.0.0.1").doesNotContain(TestChat.TOKEN, TestChat.SECRET, "robot");
     }
@@ -201,7 +229,10 @@ class SendingToChatsTest {
     }
 
     private static ChatForm form(TestChat chat, String url, Language language) {
-        return new ChatForm("", url, chat.format.signs() ? TestChat.SECRET : "",
+        return new ChatForm(
+                "",
+                url,
+                chat.format.signs() ? TestChat.SECRET : "",
                 new ChatSettings(chat.format, language, List.of(NotificationTopic.values())));
     }
 

@@ -1,21 +1,21 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.testing.TestReceiver;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.List;
-import jakarta.json.JsonObject;
 import com.jitrace.app.json.JsonFactory;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.stream.Collectors;
-import java.time.Clock;
+import com.jitrace.app.testing.TestReceiver;
 import com.sun.net.httpserver.HttpExchange;
+import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** One group of a chat service on the loopback address. It checks and answers as the sources in docs/integrate/webhooks.md describe. */
 final class TestChat implements AutoCloseable {
@@ -38,13 +38,15 @@ final class TestChat implements AutoCloseable {
     }
 
     String url() {
-        return receiver.url() + switch (format) {
-            case SLACK -> "/services/T00000000/B00000000/";
-            case TEAMS -> "/triggers/manual/paths/invoke?api-version=1&sp=%2Ftriggers%2Fmanual%2Frun&sig=";
-            case WECOM -> "/cgi-bin/webhook/send?key=";
-            case DINGTALK -> "/robot/send?access_token=";
-            case FEISHU -> "/open-apis/bot/v2/hook/";
-        } + token;
+        return receiver.url()
+                + switch (format) {
+                    case SLACK -> "/services/T00000000/B00000000/";
+                    case TEAMS -> "/triggers/manual/paths/invoke?api-version=1&sp=%2Ftriggers%2Fmanual%2Frun&sig=";
+                    case WECOM -> "/cgi-bin/webhook/send?key=";
+                    case DINGTALK -> "/robot/send?access_token=";
+                    case FEISHU -> "/open-apis/bot/v2/hook/";
+                }
+                + token;
     }
 
     /** The messages that have appeared in the group since the last call. */
@@ -71,7 +73,11 @@ final class TestChat implements AutoCloseable {
         } else if (!address.contains(token)) {
             answer = unknown(address);
         } else if (tooFast) {
-            exchange.getResponseHeaders().putAll(format == ChatFormat.SLACK || format == ChatFormat.TEAMS ? Map.of("Retry-After", List.of("60")) : Map.of());
+            exchange.getResponseHeaders()
+                    .putAll(
+                            format == ChatFormat.SLACK || format == ChatFormat.TEAMS
+                                    ? Map.of("Retry-After", List.of("60"))
+                                    : Map.of());
             answer = tooFast();
         } else {
             answer = show(body, address);
@@ -85,7 +91,8 @@ final class TestChat implements AutoCloseable {
     private Answer unknown(String address) {
         return switch (format) {
             case SLACK -> new Answer(404, "no_service " + address);
-            case TEAMS -> new Answer(401, "{\"error\":{\"code\":\"AuthorizationFailed\",\"message\":\"" + address + "\"}}");
+            case TEAMS ->
+                new Answer(401, "{\"error\":{\"code\":\"AuthorizationFailed\",\"message\":\"" + address + "\"}}");
             case WECOM -> coded(93_000, "invalid webhook url " + address);
             case DINGTALK -> coded(300_001, "token is not exist " + address);
             case FEISHU -> coded(19_001, "incoming webhook access token invalid " + address);
@@ -107,9 +114,12 @@ final class TestChat implements AutoCloseable {
         }
         String text = switch (format) {
             case SLACK -> body.getString("text");
-            case TEAMS -> card(typed(body, "type", "message").getJsonArray("attachments").getJsonObject(0));
-            case WECOM, DINGTALK -> typed(body, "msgtype", "text").getJsonObject("text").getString("content");
-            case FEISHU -> typed(body, "msg_type", "text").getJsonObject("content").getString("text");
+            case TEAMS ->
+                card(typed(body, "type", "message").getJsonArray("attachments").getJsonObject(0));
+            case WECOM, DINGTALK ->
+                typed(body, "msgtype", "text").getJsonObject("text").getString("content");
+            case FEISHU ->
+                typed(body, "msg_type", "text").getJsonObject("content").getString("text");
         };
         if (format == ChatFormat.WECOM && text.getBytes(StandardCharsets.UTF_8).length > WECOM_BYTES_MAX) {
             return coded(40_058, "content exceed max length");
@@ -123,9 +133,12 @@ final class TestChat implements AutoCloseable {
     }
 
     private static String card(JsonObject attachment) {
-        JsonObject card = typed(attachment, "contentType", "application/vnd.microsoft.card.adaptive").getJsonObject("content");
+        JsonObject card = typed(attachment, "contentType", "application/vnd.microsoft.card.adaptive")
+                .getJsonObject("content");
         return typed(card, "type", "AdaptiveCard").getJsonArray("body").getValuesAs(JsonObject.class).stream()
-                .map(block -> typed(block, "type", "RichTextBlock").getJsonArray("inlines").getJsonObject(0))
+                .map(block -> typed(block, "type", "RichTextBlock")
+                        .getJsonArray("inlines")
+                        .getJsonObject(0))
                 .map(run -> typed(run, "type", "TextRun").getString("text"))
                 .collect(Collectors.joining("\n"));
     }
@@ -141,12 +154,14 @@ final class TestChat implements AutoCloseable {
     private boolean isSigned(JsonObject body, String address) {
         if (format == ChatFormat.FEISHU) {
             String seconds = body.getString("timestamp", "0");
-            return isRecent(Long.parseLong(seconds) * 1_000) && hmac(seconds + "\n" + SECRET, "").equals(body.getString("sign", ""));
+            return isRecent(Long.parseLong(seconds) * 1_000)
+                    && hmac(seconds + "\n" + SECRET, "").equals(body.getString("sign", ""));
         }
         Matcher query = Pattern.compile("&timestamp=([0-9]+)&sign=([^&]+)$").matcher(address);
         return query.find()
                 && isRecent(Long.parseLong(query.group(1)))
-                && hmac(SECRET, query.group(1) + "\n" + SECRET).equals(URLDecoder.decode(query.group(2), StandardCharsets.UTF_8));
+                && hmac(SECRET, query.group(1) + "\n" + SECRET)
+                        .equals(URLDecoder.decode(query.group(2), StandardCharsets.UTF_8));
     }
 
     private boolean isRecent(long millis) {
@@ -158,7 +173,12 @@ final class TestChat implements AutoCloseable {
     }
 
     private Answer coded(int code, String message) {
-        return new Answer(200, (format == ChatFormat.FEISHU ? "{\"code\":%d,\"data\":{},\"msg\":\"%s\"}" : "{\"errcode\":%d,\"errmsg\":\"%s\"}").formatted(code, message));
+        return new Answer(
+                200,
+                (format == ChatFormat.FEISHU
+                                ? "{\"code\":%d,\"data\":{},\"msg\":\"%s\"}"
+                                : "{\"errcode\":%d,\"errmsg\":\"%s\"}")
+                        .formatted(code, message));
     }
 
     @Override

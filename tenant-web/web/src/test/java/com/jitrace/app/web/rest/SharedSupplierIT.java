@@ -188,7 +188,8 @@ class SharedSupplierIT {
                 .doesNotContain("\"at\":0");
         assertThat(RIVAL.admin.list("quality-notices")).hasSize(1);
         assertThat(RIVAL.admin.get("notices").text()).containsOnlyOnce("quality.told");
-        assertThat(RIVAL.admin.get("events?type=quality.notice-received").text()).containsOnlyOnce("\"severity\":\"");
+        assertThat(RIVAL.admin.get("events?type=quality.notice-received").text())
+                .containsOnlyOnce("\"severity\":\"");
     }
 
     @Test

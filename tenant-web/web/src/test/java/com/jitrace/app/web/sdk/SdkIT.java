@@ -27,8 +27,9 @@ class SdkIT {
                 .toList();
         assertThat(links)
                 .hasSize(20)
-                .contains("/sdk/maven/com/jitrace/customization-testkit/2.0.0/customization-testkit-2.0.0.jar",
-"/sdk/maven/com/jitrace/customization-spi/2.1.0/customization-spi-2.1.0.jar");
+                .contains(
+                        "/sdk/maven/com/jitrace/customization-testkit/2.0.0/customization-testkit-2.0.0.jar",
+                        "/sdk/maven/com/jitrace/customization-spi/2.1.0/customization-spi-2.1.0.jar");
         for (String link : links) {
             Reply file = get(link);
             if (link.startsWith("/sdk/maven/")) {

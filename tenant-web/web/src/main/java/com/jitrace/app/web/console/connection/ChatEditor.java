@@ -1,23 +1,23 @@
 package com.jitrace.app.web.console.connection;
 
+import com.jitrace.app.exchange.webhook.ChatForm;
+import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatSettings;
+import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import jakarta.inject.Named;
-import java.util.Map;
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
-import java.util.List;
-import com.jitrace.app.text.Language;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.console.layout.Here;
-import java.util.EnumMap;
-import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.ChatFormat;
-import com.jitrace.app.exchange.webhook.ChatForm;
 
 /** Adds or changes a webhook that is a group chat. Its stored address and secret never come back into the form. */
 @Named
@@ -71,18 +71,27 @@ public class ChatEditor {
 
     /** For a new chat, whose service is not chosen yet, and for one that can have a secret. */
     public boolean isSecretAsked() {
-        return page.chosen().stream().flatMap(webhook -> webhook.chat().stream()).allMatch(chat -> chat.format().signs());
+        return page.chosen().stream()
+                .flatMap(webhook -> webhook.chat().stream())
+                .allMatch(chat -> chat.format().signs());
     }
 
     public @Nullable String save() {
-        Optional<ChatFormat> service = formats().stream().filter(one -> one.name().equals(format)).findFirst();
+        Optional<ChatFormat> service =
+                formats().stream().filter(one -> one.name().equals(format)).findFirst();
         if (service.isEmpty()) {
             return shell.refuseAt("format", shell.say("webhook.no-format"));
         }
-        ChatForm form = new ChatForm(label, url, signingSecret, new ChatSettings(
-                service.get(),
-                Language.named(language).orElse(Language.ENGLISH),
-                allTopics().stream().filter(topic -> topics.getOrDefault(topic, false)).toList()));
+        ChatForm form = new ChatForm(
+                label,
+                url,
+                signingSecret,
+                new ChatSettings(
+                        service.get(),
+                        Language.named(language).orElse(Language.ENGLISH),
+                        allTopics().stream()
+                                .filter(topic -> topics.getOrDefault(topic, false))
+                                .toList()));
         String id = here.text("id");
         if (!id.isEmpty()) {
             Optional<ManagingWebhooks.NotSaved> fault = managing.change(id, form);

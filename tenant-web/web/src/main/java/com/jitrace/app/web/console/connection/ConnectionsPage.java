@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.connection;
 
-import java.util.stream.Collectors;
 import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
@@ -16,6 +15,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,9 @@ public class ConnectionsPage {
     public String types(Webhook webhook) {
         if (webhook.chat().isPresent()) {
             ChatSettings chat = webhook.chat().get();
-            return Stream.concat(Stream.of("webhook.format." + chat.format()), chat.topics().stream().map(topic -> "webhook.topic." + topic))
+            return Stream.concat(
+                            Stream.of("webhook.format." + chat.format()),
+                            chat.topics().stream().map(topic -> "webhook.topic." + topic))
                     .map(shell::say)
                     .collect(Collectors.joining(" · "));
         }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.webhook;
 
-import java.util.Optional;
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
+import com.jitrace.app.organisation.notification.NotificationTopic;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "An address that gets signed messages; times are milliseconds since 1970, or 0")
@@ -17,7 +17,10 @@ public record WebhookAnswer(
         String source,
 
         String label,
-        @Schema(description = "Of a chat, only its beginning") String url,
+
+        @Schema(description = "Of a chat, only its beginning")
+        String url,
+
         List<String> types,
 
         @Schema(description = "ON, or why it is off: OFF, GONE, FAILED, ACCESS_ENDED")
@@ -43,8 +46,8 @@ public record WebhookAnswer(
                 webhook.failingSince(),
                 listed.pending(),
                 listed.failed(),
-webhook.chat().map(ChatSettings::format),
-webhook.chat().map(ChatSettings::topics),
-webhook.chat().map(chat -> chat.language().tag()));
+                webhook.chat().map(ChatSettings::format),
+                webhook.chat().map(ChatSettings::topics),
+                webhook.chat().map(chat -> chat.language().tag()));
     }
 }

@@ -1,10 +1,8 @@
 package com.jitrace.app.web.rest.webhook;
 
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.ChatFormat;
 import com.jitrace.app.exchange.webhook.ChatForm;
+import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
 import com.jitrace.app.exchange.webhook.ManagingWebhooks;
@@ -14,6 +12,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.notification.NotificationTopic;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -52,7 +52,9 @@ public class WebhooksResource {
             @Schema(description = "Like alert.raised or entry.*; all if none is named")
             Optional<List<String>> types,
 
-            @Schema(description = "Makes it a group chat, which gets notifications instead of events; it cannot be changed")
+            @Schema(
+                    description =
+                            "Makes it a group chat, which gets notifications instead of events; it cannot be changed")
             Optional<ChatFormat> format,
 
             @Schema(description = "Of a chat; all if left out")
@@ -74,8 +76,12 @@ public class WebhooksResource {
             if (!types.orElse(List.of()).isEmpty()) {
                 throw Requests.wrongForm("types", "left out for a chat, which has topics");
             }
-            Language chosen = Language.named(language.orElse("en")).orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN"));
-            return new ChatForm(label.orElse(""), url, signingSecret.orElse(""),
+            Language chosen = Language.named(language.orElse("en"))
+                    .orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN"));
+            return new ChatForm(
+                    label.orElse(""),
+                    url,
+                    signingSecret.orElse(""),
                     new ChatSettings(service, chosen, topics.orElseGet(() -> List.of(NotificationTopic.values()))));
         }
     }
@@ -117,7 +123,10 @@ public class WebhooksResource {
     @Operation(operationId = "addWebhook", summary = "Add a webhook")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response add(WebhookRequest request) {
-        ManagingWebhooks.Outcome outcome = request.format().map(request::chatForm).map(managing::add).orElseGet(() -> managing.add(request.form()));
+        ManagingWebhooks.Outcome outcome = request.format()
+                .map(request::chatForm)
+                .map(managing::add)
+                .orElseGet(() -> managing.add(request.form()));
         return switch (outcome) {
             case ManagingWebhooks.Added added -> created(added.id(), added.secret());
             case ManagingWebhooks.NotSaved not -> refused(not);
@@ -143,8 +152,7 @@ public class WebhooksResource {
         Optional<ManagingWebhooks.NotSaved> fault = request.format().isPresent()
                 ? managing.change(id, request.chatForm(request.format().get()))
                 : managing.change(id, request.form());
-        return fault
-                .map(WebhooksResource::refused)
+        return fault.map(WebhooksResource::refused)
                 .orElseGet(() -> Response.ok(one(id)).build());
     }
 
@@ -178,7 +186,9 @@ public class WebhooksResource {
     @Operation(operationId = "rotateWebhookSecret", summary = "Make a new secret")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
-        if (listing.find(id).filter(listed -> listed.webhook().chat().isPresent()).isPresent()) {
+        if (listing.find(id)
+                .filter(listed -> listed.webhook().chat().isPresent())
+                .isPresent()) {
             return refused(new ManagingWebhooks.NotSaved("", "webhook.no-own-secret"));
         }
         return created(id, managing.rotateSecret(id).orElseThrow(Requests::notFound));

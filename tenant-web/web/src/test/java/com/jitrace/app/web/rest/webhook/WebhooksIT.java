@@ -74,24 +74,42 @@ class WebhooksIT {
 
     @Test
     void aChatIsAddedTestedAndChangedWithoutItsAddressComingBack() {
-        Body chat = Body.of("url", receiver.url() + "?access_token=0123456789abcdef").and("format", "DINGTALK");
-        String chatPath = "webhooks/" + ADMIN.post("webhooks", chat.and("signingSecret", "SEC0123456789").and("language", "zh-CN"))
-                .expect(201).object().getString("id");
+        Body chat = Body.of("url", receiver.url() + "?access_token=0123456789abcdef")
+                .and("format", "DINGTALK");
+        String chatPath = "webhooks/"
+                + ADMIN.post(
+                                "webhooks",
+                                chat.and("signingSecret", "SEC0123456789").and("language", "zh-CN"))
+                        .expect(201)
+                        .object()
+                        .getString("id");
         JsonObject read = ADMIN.read(chatPath);
-        assertThat(read.toString()).contains("NOTIFICATIONS", "DINGTALK", "zh-CN", "ALERTS").doesNotContain("0123456789", "access_token");
+        assertThat(read.toString())
+                .contains("NOTIFICATIONS", "DINGTALK", "zh-CN", "ALERTS")
+                .doesNotContain("0123456789", "access_token");
 
-        assertThat(ADMIN.post(chatPath, chat.and("url", read.getString("url")).and("topics", List.of("QUALITY"))).expect(200).text())
+        assertThat(ADMIN.post(chatPath, chat.and("url", read.getString("url")).and("topics", List.of("QUALITY")))
+                        .expect(200)
+                        .text())
                 .contains("[\"QUALITY\"]");
         receiver.answerBy(exchange -> {
             exchange.sendResponseHeaders(200, 0);
-            String code = exchange.getRequestURI().getQuery().matches("access_token=0123456789abcdef&timestamp=.+&sign=.+") ? "0" : "310000";
+            String code =
+                    exchange.getRequestURI().getQuery().matches("access_token=0123456789abcdef&timestamp=.+&sign=.+")
+                            ? "0"
+                            : "310000";
             exchange.getResponseBody().write(("{\"errcode\":" + code + "}").getBytes(StandardCharsets.UTF_8));
         });
-        assertThat(ADMIN.post(chatPath + "/tests", Body.EMPTY).expect(200).object().getBoolean("succeeded")).isTrue();
+        assertThat(ADMIN.post(chatPath + "/tests", Body.EMPTY)
+                        .expect(200)
+                        .object()
+                        .getBoolean("succeeded"))
+                .isTrue();
         assertThat(sent().getFirst().body()).contains("This is a test");
 
         ADMIN.post(chatPath, chat).expect(200);
-        assertThat(ADMIN.post(chatPath + "/tests", Body.EMPTY).expect(200).text()).contains("\"succeeded\":false", "webhook.chat-refused");
+        assertThat(ADMIN.post(chatPath + "/tests", Body.EMPTY).expect(200).text())
+                .contains("\"succeeded\":false", "webhook.chat-refused");
         assertThat(ADMIN.post(chatPath, form).faults()).containsExactly("webhook.format-fixed");
         assertThat(ADMIN.post(path, chat).faults()).containsExactly("webhook.format-fixed");
         assertThat(ADMIN.post(chatPath + "/secrets", Body.EMPTY).faults()).containsExactly("webhook.no-own-secret");
@@ -101,15 +119,23 @@ class WebhooksIT {
     void theFaultsOfAChatAreNamed() {
         Body chat = Body.of("url", receiver.url()).and("format", "SLACK");
         assertThat(ADMIN.post("webhooks", chat.and("url", "")).faults()).containsExactly("outbound.malformed");
-        assertThat(ADMIN.post("webhooks", chat.and("topics", List.of())).faults()).containsExactly("webhook.no-topics");
-        assertThat(ADMIN.post("webhooks", chat.and("signingSecret", "SEC1")).faults()).containsExactly("webhook.no-signature");
-        assertThat(ADMIN.post("webhooks", chat.and("format", "FEISHU").and("signingSecret", "two words")).faults())
+        assertThat(ADMIN.post("webhooks", chat.and("topics", List.of())).faults())
+                .containsExactly("webhook.no-topics");
+        assertThat(ADMIN.post("webhooks", chat.and("signingSecret", "SEC1")).faults())
+                .containsExactly("webhook.no-signature");
+        assertThat(ADMIN.post("webhooks", chat.and("format", "FEISHU").and("signingSecret", "two words"))
+                        .faults())
                 .containsExactly("webhook.signing-secret-form");
-        for (Body wrong : List.of(chat.and("format", "IRC"), chat.and("topics", List.of("SECURITY")), chat.and("language", "de"),
-                chat.and("types", List.of("alert.*")), form.and("topics", List.of("ALERTS")))) {
+        for (Body wrong : List.of(
+                chat.and("format", "IRC"),
+                chat.and("topics", List.of("SECURITY")),
+                chat.and("language", "de"),
+                chat.and("types", List.of("alert.*")),
+                form.and("topics", List.of("ALERTS")))) {
             ADMIN.post("webhooks", wrong).expect(400);
         }
-        IntStream.range(1, ManagingWebhooks.WEBHOOKS_MAX).forEach(more -> ADMIN.post("webhooks", chat).expect(201));
+        IntStream.range(1, ManagingWebhooks.WEBHOOKS_MAX)
+                .forEach(more -> ADMIN.post("webhooks", chat).expect(201));
         assertThat(ADMIN.post("webhooks", chat).faults()).containsExactly("webhook.too-many");
     }
 
