@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -8,7 +9,7 @@ import org.hibernate.Session;
 
 /** The last of a brand's final steps that its packs have seen. */
 public record PackCursor(Session session) {
-    /** Empty while no pack is on. */
+    /** Empty while no pack is on and the brand has no rules. */
     public Optional<ItemEvent.Id> position() {
         return read("");
     }
@@ -31,11 +32,16 @@ public record PackCursor(Session session) {
     }
 
     /** The first pack begins with the next step: it has nothing to say about those from before its time. */
-    void followChoices() {
-        if (PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
+    void followChoices(PackFile own) {
+        follow(own, new EventRows(session).lastLeaf());
+    }
+
+    /** The same for a new version of the own rules, which begins after its note. */
+    public void follow(PackFile own, long leafIndex) {
+        if (!own.rules().isEmpty() || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
-                            new EventRows(session).lastLeaf(),
+                            leafIndex,
                             Integer.MAX_VALUE)
                     .execute(session);
         } else {
