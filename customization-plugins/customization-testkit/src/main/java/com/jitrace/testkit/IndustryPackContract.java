@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
@@ -15,11 +16,14 @@ import com.jitrace.spi.Report;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.Values;
 import com.jitrace.spi.contract.ProductContract;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.PackFileValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +124,15 @@ public abstract class IndustryPackContract extends ProductContract {
         }
     }
 
+    @Test
+    void aBrandCanCopyTheTemplate() {
+        pack().template()
+                .map(PackFileReader::readTrusted)
+                .ifPresent(file -> assertThat(PackFileValidator.faults(file, PackFileValidator.Author.BRAND))
+                        .as("faults of the template")
+                        .isEmpty());
+    }
+
     /** Even required values can be absent: goods may be older than the pack, or than its present version. */
     @Test
     void absentValuesBreakNothing() {
@@ -154,9 +167,11 @@ public abstract class IndustryPackContract extends ProductContract {
                 before.settings(),
                 before.now(),
                 before.today());
-        calls.findings(() -> pack.checkStep(step, before));
+        for (Circumstances.Checkpoint checkpoint : Circumstances.Checkpoint.values()) {
+            calls.findings(() -> pack.checkStep(step, before, new Circumstances(checkpoint, Set.of(), Set.of())));
+        }
         calls.findings(() -> pack.reactTo(step, after));
-        calls.findings(() -> pack.verdictReasons(after));
+        calls.findings(() -> pack.verdictReasons(after, Circumstances.NONE));
         calls.sections(() -> pack.consumerSections(after));
         pack.reports()
                 .forEach(report -> calls.rows(

@@ -1,23 +1,24 @@
 package com.jitrace.spi.packfile;
 
-import com.jitrace.spi.Values;
-import java.math.RoundingMode;
-import com.jitrace.spi.ProcessStep;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import com.jitrace.spi.ItemContext;
-import java.util.HashMap;
-import java.time.Duration;
-import com.jitrace.spi.Circumstances;
-import java.time.temporal.ChronoUnit;
-import java.math.BigDecimal;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.Values;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** The values of the facts for one item and, except beside a verdict, the step that is being recorded. */
 final class FactValues {
-    private static final BigDecimal DAY_MILLIS = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
+    private static final BigDecimal DAY_MILLIS =
+            BigDecimal.valueOf(Duration.ofDays(1).toMillis());
     private static final int DAY_DECIMALS = 9;
 
     private final PackFile file;
@@ -104,20 +105,23 @@ final class FactValues {
         return switch (key) {
             case "" -> text(one.name());
             case Facts.PASSED -> one.values().byId().containsKey(key) ? value(one.values(), key) : truth(passes(one));
-            case "back" -> truth(goesBack(one));
+            case "back" -> truth(goesBack(one, item));
             case "market" -> one.is(Act.SELL) ? text(one.country()) : List.copyOf(circumstances.markets());
             case "country" -> text(one.country());
             case "region" -> text(one.region());
             case "by-brand" -> truth(one.by().isBrand());
             case "to-brand" -> truth(one.to().filter(ProcessStep.Party::isBrand).isPresent());
-            case "same-party" -> step.map(present -> truth(present.by().id().equals(one.by().id()))).orElse(List.of());
+            case "same-party" ->
+                step.map(present -> truth(present.by().id().equals(one.by().id())))
+                        .orElse(List.of());
             case "days" -> text(daysSince(one).toPlainString());
             default -> value(one.values(), key);
         };
     }
 
     private BigDecimal daysSince(ProcessStep earlier) {
-        long millis = Duration.between(earlier.at(), step.map(ProcessStep::at).orElse(item.now())).toMillis();
+        long millis = Duration.between(earlier.at(), step.map(ProcessStep::at).orElse(item.now()))
+                .toMillis();
         return BigDecimal.valueOf(millis).divide(DAY_MILLIS, DAY_DECIMALS, RoundingMode.HALF_UP);
     }
 
@@ -146,13 +150,14 @@ final class FactValues {
     }
 
     /** A return, or a shipment to a party that had the goods before the sender first got them, or to the brand. */
-    private boolean goesBack(ProcessStep one) {
+    static boolean goesBack(ProcessStep one, ItemContext item) {
         return one.is(Act.RETURN)
                 || one.to()
                         .filter(to -> to.isBrand()
                                 || item.steps().stream()
                                         .map(earlier -> earlier.by().id())
-                                        .takeWhile(party -> !party.equals(one.by().id()))
+                                        .takeWhile(
+                                                party -> !party.equals(one.by().id()))
                                         .anyMatch(to.id()::equals))
                         .isPresent();
     }
