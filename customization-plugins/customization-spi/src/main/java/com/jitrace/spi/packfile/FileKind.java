@@ -5,9 +5,14 @@ package com.jitrace.spi.packfile;
  * A kind of file that belongs to items, a lot or a heat, such as a certificate.
  *
  * @param closed it takes no new files; stored ones still count
+ * @param certificate the certificate in a part's record counts as a file of this kind
  */
-public record FileKind(String id, LocalizedText label, boolean closed) {
+public record FileKind(String id, LocalizedText label, boolean closed, boolean certificate) {
+    public FileKind(String id, LocalizedText label, boolean closed) {
+        this(id, label, closed, false);
+    }
+
     public FileKind asClosed() {
-        return new FileKind(id, label, true);
+        return new FileKind(id, label, true, certificate);
     }
 }

@@ -68,8 +68,8 @@ public final class PackFileReader {
     }
 
     private static FileKind fileKind(JsonPlace kind) {
-        kind.allowOnly("id", "label", "closed");
-        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"));
+        kind.allowOnly("id", "label", "closed", "certificate");
+        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"), kind.flag("certificate"));
     }
 
     private static StepDefinition step(JsonPlace step) {

@@ -33,7 +33,7 @@ public final class PackFileWriter {
     }
 
     private static JsonValue fileKind(FileKind kind) {
-        return new JsonMembers().text("id", kind.id()).localized("label", kind.label()).flag("closed", kind.closed()).build();
+        return new JsonMembers().text("id", kind.id()).localized("label", kind.label()).flag("closed", kind.closed()).flag("certificate", kind.certificate()).build();
     }
 
     private static JsonValue step(StepDefinition step) {

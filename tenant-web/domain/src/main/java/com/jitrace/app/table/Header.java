@@ -186,6 +186,9 @@ public enum Header implements Predicate<String> {
             "zonadeventas?"),
     DAYS("days", "(授权|有效)?天数", "tage", "jours", "dias"),
     ADMITS("admits|mayadmit", "可发展下级", "darfaufnehmen", "peutadmettre", "puedeadmitir"),
+    FILE("file(name)?|document|attachment|pdf", "文件名?称?|附件", "datei(name)?|dokument", "(nomdu)?fichier", "archivo|fichero"),
+    HEAT("(heat|melt|cast)(no|nr|number)?", "炉批?号|熔炼号", "schmelzen?(nr|nummer)?", "((no?|numero)de)?coulee", "((no?|numero)de)?colada"),
+    SUPPLIER("supplier(name)?", "供应商(名称)?", "lieferant", "fournisseur", "proveedor"),
     STEP("(business)?step", "步骤", "schritt", "etape", "paso"),
     CERTIFICATE("certificate", "证书", "zertifikat", "certificat", "certificado");
 

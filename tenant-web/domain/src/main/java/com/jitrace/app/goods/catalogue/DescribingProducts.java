@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -228,6 +229,7 @@ public class DescribingProducts {
         Map<String, ProductForm.Held> held = new HashMap<>();
         draft.media()
                 .forEach(named -> files.find(session, named.sha256())
+                        .filter(file -> file.kind() != Kind.JPEG)
                         .ifPresent(file -> held.put(
                                 file.hash(), new ProductForm.Held(file.kind().mediaType(), file.bytes()))));
         return held;

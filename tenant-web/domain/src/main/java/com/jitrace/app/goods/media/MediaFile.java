@@ -68,7 +68,7 @@ public class MediaFile {
         }
     }
 
-    /** Whether a specification or a part's record refers to it. Users of the organisation may then read it. */
+    /** Whether a specification, a part's record, an attachment or a step refers to it. Users of the organisation may then read it. */
     public boolean isOfParts() {
         return keptAt > 0;
     }

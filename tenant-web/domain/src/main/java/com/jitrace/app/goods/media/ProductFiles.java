@@ -1,5 +1,10 @@
 package com.jitrace.app.goods.media;
 
+import java.util.Objects;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.Collection;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,6 +54,13 @@ public class ProductFiles {
     /** A file in the session's database. */
     public Optional<MediaFile> find(Session session, String hash) {
         return Optional.ofNullable(session.find(MediaFile.class, hash));
+    }
+
+    /** Those of these files that the session's database has, by their hashes. */
+    public Map<String, MediaFile> findAll(Session session, Collection<String> hashes) {
+        return session.findMultiple(MediaFile.class, hashes.stream().filter(Hash::isHex).distinct().toList()).stream()
+                .filter(Objects::nonNull)
+                .collect(Collectors.toMap(MediaFile::hash, file -> file));
     }
 
     /** A file that everyone may read, because a saved version of a product refers to it. */

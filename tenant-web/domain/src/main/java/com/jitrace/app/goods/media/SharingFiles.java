@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media;
 
+import java.util.List;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,6 +47,20 @@ public class SharingFiles {
             return files.find(session, hash).isPresent();
         });
         return known || copy(file.get(), whole(from, file.get()), to) ? Shared.THERE : Shared.NO_SPACE;
+    }
+
+    /** Makes the uploader and the brand keep these documents; the result is the key of the text that says why the brand lacks one. */
+    public Optional<String> handOver(OrganisationId from, OrganisationId brand, List<String> hashes) {
+        for (String hash : hashes) {
+            Shared shared = share(from, brand, hash);
+            if (shared != Shared.THERE) {
+                return Optional.of(shared == Shared.NO_SPACE ? "attachment.no-space" : "attachment.not-uploaded");
+            }
+            if (!from.equals(brand)) {
+                share(from, from, hash);
+            }
+        }
+        return Optional.empty();
     }
 
     private byte[] whole(OrganisationId from, MediaFile file) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.media;
 
+import java.util.Optional;
+import java.io.ByteArrayInputStream;
 import com.jitrace.app.goods.media.kind.Examination;
 import com.jitrace.app.goods.media.kind.Fault;
 import com.jitrace.app.goods.media.kind.Kind;
@@ -45,6 +47,11 @@ public class TakingFiles {
     public static final String NO_SPACE = "file.no-space";
     public static final String BUSY = "file.busy";
 
+    /** Why a video is not taken as a document. */
+    public static final String VIDEO = "part.file-kind";
+
+    public static final String NO_DOCUMENT = "part.file-unknown";
+
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
@@ -63,6 +70,13 @@ public class TakingFiles {
         return SLOTS.tryWork(() -> examine(who, upload)).orElseGet(() -> new NotTaken(BUSY, 0));
     }
 
+    /** The same for a PDF document or a picture, which is drawn again as a JPEG and so gets another hash. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    public Taking takeDocument(InputStream upload) {
+        SignedIn who = user.required();
+        return SLOTS.tryWork(() -> examineDocument(who, upload)).orElseGet(() -> new NotTaken(BUSY, 0));
+    }
+
     private Taking examine(SignedIn who, InputStream upload) {
         try (UploadFile spooled = UploadFile.of(upload, Kind.BYTES_MAX)) {
             Examination found = Examination.of(spooled.file());
@@ -70,6 +84,41 @@ public class TakingFiles {
                     ? keep(who, spooled, whole.kind())
                     : notTaken((Examination.Faulty) found);
         }
+    }
+
+    /** The caller has a slot. */
+    Taking examineDocument(SignedIn who, InputStream upload) {
+        try (UploadFile spooled = UploadFile.of(upload, Kind.PDF.bytesMax())) {
+            if (spooled.bytes() > Kind.PDF.bytesMax()) {
+                return tooLarge(Kind.PDF);
+            }
+            return switch (Examination.of(spooled.file())) {
+                case Examination.Whole(Kind kind) ->
+                    kind.isVideo() ? new NotTaken(VIDEO, 0) : keep(who, spooled, kind);
+                case Examination.Faulty faulty -> faulty.kind().isEmpty() ? keepPicture(who, spooled) : notTaken(faulty);
+            };
+        }
+    }
+
+    private Taking keepPicture(SignedIn who, UploadFile spooled) {
+        if (spooled.bytes() > Kind.JPEG.bytesMax()) {
+            return tooLarge(Kind.JPEG);
+        }
+        try {
+            Optional<Redrawn> picture = Redrawn.of(Files.readAllBytes(spooled.file()));
+            if (picture.isEmpty()) {
+                return new NotTaken(NO_DOCUMENT, 0);
+            }
+            try (UploadFile redrawn = UploadFile.of(new ByteArrayInputStream(picture.get().jpeg()), Kind.BYTES_MAX)) {
+                return keep(who, redrawn, Kind.JPEG);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("an upload cannot be read again", e);
+        }
+    }
+
+    static NotTaken tooLarge(Kind kind) {
+        return new NotTaken(Fault.TOO_LARGE.key(), kind.bytesMax() >> 20);
     }
 
     private static NotTaken notTaken(Examination.Faulty found) {

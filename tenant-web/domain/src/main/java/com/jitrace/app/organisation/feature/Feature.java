@@ -4,6 +4,7 @@ package com.jitrace.app.organisation.feature;
 public enum Feature {
     PRODUCTS,
     LOTS,
+    ATTACHMENTS,
     PASSPORTS,
     AFTER_SALES,
     SERVICE_BOOK,

@@ -22,9 +22,6 @@ import java.util.Optional;
  */
 @ApplicationScoped
 public class PartFiles {
-    /** Reason for {@link TakingFiles.NotTaken}: parts can have documents, but no videos. */
-    public static final String NO_DOCUMENT = "part.file-kind";
-
     /** A file for download. */
     public record Shown(MediaFile file, Content content) {
         private static final int NAME_CHARACTERS = 12;
@@ -56,17 +53,14 @@ public class PartFiles {
         this.files = files;
     }
 
-    /** Stores an uploaded document; it belongs to a part once a specification or a record refers to it. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+    /** Stores an uploaded PDF document or picture; it is kept once a specification, record, attachment or step refers to it. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     public TakingFiles.Taking take(InputStream upload) {
-        TakingFiles.Taking outcome = taking.take(upload);
-        return outcome instanceof TakingFiles.Taken taken && taken.kind().isVideo()
-                ? new TakingFiles.NotTaken(NO_DOCUMENT, 0)
-                : outcome;
+        return taking.takeDocument(upload);
     }
 
-    /** A file of the signed-in organisation's parts. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    /** A file of the signed-in organisation's parts, attachments or steps. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     public Optional<Shown> find(String hash) {
         OrganisationId own = unitOfWork.user().organisation();
         return files.find(own, hash).filter(MediaFile::isOfParts).map(file -> shown(own, file));

@@ -42,6 +42,7 @@ public sealed interface Examination {
             case PDF -> new PdfFile(file).fault();
             case MP4 -> new Mp4File(file).fault();
             case WEBM -> new WebmFile(file).fault();
+            case JPEG -> Optional.of(Fault.UNKNOWN);
         };
     }
 }

@@ -3,11 +3,13 @@ package com.jitrace.app.goods.media.kind;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The kinds of files for products. */
+/** The kinds of stored files. */
 public enum Kind {
     PDF("PDF", "application/pdf", "pdf", 10L << 20),
     MP4("MP4", "video/mp4", "mp4", 50L << 20),
-    WEBM("WebM", "video/webm", "webm", 50L << 20);
+    WEBM("WebM", "video/webm", "webm", 50L << 20),
+    /** Never stored as it was uploaded, but drawn again. */
+    JPEG("JPEG", "image/jpeg", "jpg", 8L << 20);
 
     /** The largest file of any kind, bytes. */
     public static final long BYTES_MAX = 50L << 20;
@@ -45,7 +47,7 @@ public enum Kind {
     }
 
     public boolean isVideo() {
-        return this != PDF;
+        return this == MP4 || this == WEBM;
     }
 
     /** The kind with this media type. */

@@ -1,0 +1,33 @@
+package com.jitrace.app.goods.context;
+
+import java.util.Set;
+import org.hibernate.Session;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.app.sync.readmodel.Run;
+
+/** Tells rules which kinds of files the brand holds for items. */
+public interface FileFacts {
+    /** For a brand whose rules name no file. */
+    OfItems NONE = new OfItems() {
+        @Override
+        public Set<Integer> cuts() {
+            return Set.of();
+        }
+
+        @Override
+        public Set<String> kinds(int index, String lotId) {
+            return Set.of();
+        }
+    };
+
+    /** To be used within the session that it was read in. */
+    interface OfItems {
+        /** The indices at which an item may have other files than the one before it. */
+        Set<Integer> cuts();
+
+        /** @param lotId "" without a lot */
+        Set<String> kinds(int index, String lotId);
+    }
+
+    OfItems of(Session session, PackFile rules, String ref, Run.Span items);
+}

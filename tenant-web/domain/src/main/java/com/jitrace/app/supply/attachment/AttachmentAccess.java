@@ -1,0 +1,67 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import java.util.stream.Stream;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import java.util.Optional;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.extension.EnabledPacks;
+import java.util.Comparator;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.account.Role;
+
+/** Says for which brands the signed-in user works with files: the own one, and as a supplier its present customers. Call it outside transactions. */
+@ApplicationScoped
+public class AttachmentAccess {
+    private final UnitOfWork unitOfWork;
+    private final Partnerships partnerships;
+    private final Organisations organisations;
+    private final EnabledPacks packs;
+
+    @Inject
+    AttachmentAccess(UnitOfWork unitOfWork, Partnerships partnerships, Organisations organisations, EnabledPacks packs) {
+        this.unitOfWork = unitOfWork;
+        this.partnerships = partnerships;
+        this.organisations = organisations;
+        this.packs = packs;
+    }
+
+    /** The own brand comes first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
+    public List<AttachmentScope> scopes() {
+        SignedIn who = unitOfWork.user();
+        boolean ofBrand = Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
+        return partnerships.lasting(who.organisation()).stream()
+                .filter(party -> party.tenant().equals(party.organisation()) ? ofBrand : who.has(Role.SUPPLIER))
+                .map(this::scope)
+                .sorted(Comparator.comparing((AttachmentScope scope) -> !scope.isOwn()).thenComparing(AttachmentScope::brandName))
+                .toList();
+    }
+
+    /** @param party the user's own party for that brand; "" for the own brand, or for a supplier's only customer */
+    Optional<AttachmentScope> find(String party) {
+        List<AttachmentScope> all = scopes();
+        return all.stream()
+                .filter(scope -> party.isEmpty() ? scope.isOwn() || all.size() == 1 : scope.party().id().equals(party))
+                .findFirst();
+    }
+
+    /** For reading, whatever the user's role. */
+    Optional<AttachmentScope> forBrand(OrganisationId brand) {
+        return partnerships.lasting(unitOfWork.user().organisation(), brand).map(this::scope);
+    }
+
+    private AttachmentScope scope(Party party) {
+        return new AttachmentScope(
+                party,
+                organisations.find(party.tenant()).map(Organisation::name).orElse(""),
+                new AttachmentKinds(packs.of(party.tenant()).own().file().files()));
+    }
+}

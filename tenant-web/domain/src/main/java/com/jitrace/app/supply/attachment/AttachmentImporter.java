@@ -1,0 +1,128 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.TableKind;
+import java.util.Set;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.table.FieldFault;
+import java.util.ArrayList;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.organisation.account.Role;
+
+/** Attaches the files of a ZIP file to what the rows of a sheet name. */
+@ApplicationScoped
+public class AttachmentImporter implements Importer {
+    public static final String KIND = "attachments";
+
+    static final int ROWS_MAX = 5_000;
+
+    private static final String PARTY = "party";
+    private static final String FILE_KIND = "kind";
+    private static final List<FileField> FIELDS = List.of(
+            FileField.of("file", Header.FILE, Header.CERTIFICATE, Header.PICTURES).required(),
+            FileField.of("kind", Header.TYPE),
+            FileField.of("code", Header.CODE, Header.SERIAL),
+            FileField.of("gtin", Header.GTIN),
+            FileField.of("lot", Header.LOT),
+            FileField.of("heat", Header.HEAT),
+            FileField.of("supplier", Header.SUPPLIER));
+
+    private final UnitOfWork unitOfWork;
+    private final AttachmentAccess access;
+    private final AttachmentPlanner planner;
+    private final AttachmentWriter writer;
+
+    @Inject
+    AttachmentImporter(UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+        this.unitOfWork = unitOfWork;
+        this.access = access;
+        this.planner = planner;
+        this.writer = writer;
+    }
+
+    /**
+     * @param party a supplier's own party for the brand, or ""
+     * @param fileKind of the rows that name none
+     */
+    public static ImportOptions options(String party, String fileKind) {
+        return ImportOptions.of(PARTY, party).with(FILE_KIND, fileKind);
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Set<Role> roles() {
+        return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER);
+    }
+
+    @Override
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
+    }
+
+    @Override
+    public List<FileField> fields(Table table, ImportOptions options) {
+        return FIELDS;
+    }
+
+    @Override
+    public Writer check(FileCheck check) throws UnreadableTable {
+        AttachmentScope scope = access.find(check.options().text(PARTY)).orElseThrow(() -> new UnreadableTable("attachment.no-brand"));
+        FileArchive archive = FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION));
+        check.askAboutStatus();
+        List<AttachmentRequest> requests = new ArrayList<>();
+        for (FieldRow row : check.wholeRows()) {
+            if (row.text("file").isEmpty()) {
+                check.fault(row.fault("file", "attachment.no-file"));
+                continue;
+            }
+            switch (archive.find(row.text("file"))) {
+                case FileArchive.Found file -> requests.add(request(row, file, check.options().text(FILE_KIND)));
+                case FileArchive.Missing missing -> check.fault(new FieldFault(row.line(), "file", missing.why()));
+            }
+        }
+        AttachmentPlan plan = planner.plan(scope, requests);
+        plan.faults().forEach(check::fault);
+        plan.drafts().forEach(draft -> check.row(
+                draft.request().line(), draft.isNew() ? RowChange.RowEffect.ADD : RowChange.RowEffect.KEEP, () -> describe(scope, draft)));
+        return run -> {
+            // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds none
+            ListOutcome outcome = writer.write(plan);
+            return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> outcome));
+        };
+    }
+
+    private static AttachmentRequest request(FieldRow row, FileArchive.Found file, String usualKind) {
+        return new AttachmentRequest(
+                row.line(),
+                row.text("kind").isEmpty() ? usualKind : row.text("kind"),
+                file.hash(),
+                file.name(),
+                row.text("code").isEmpty() ? List.of() : List.of(row.text("code")),
+                row.text("gtin"),
+                row.text("lot"),
+                row.text("heat"),
+                row.text("supplier"));
+    }
+
+    private static RowChange describe(AttachmentScope scope, AttachmentPlan.Draft draft) {
+        AttachmentRequest request = draft.request();
+        return RowChange.of(AttachmentRow.describe(draft.subject(), request.lot()))
+                .with("kind", scope.kinds().label(draft.kind()))
+                .with("file", request.name().isEmpty() ? request.file() : request.name());
+    }
+}

@@ -1,0 +1,50 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.text.Translated;
+import java.util.stream.Stream;
+import java.util.Optional;
+import com.jitrace.app.goods.lot.Lots;
+import java.util.List;
+import com.jitrace.spi.packfile.FileKind;
+import java.util.ArrayList;
+
+/** The kinds of files that a brand takes: those of its rules, and always one for a part's certificate. */
+public record AttachmentKinds(List<FileKind> declared) {
+    /** The kind of the certificate in a part's record, and of one that comes later if the rules declare none for it. */
+    public static final String CERTIFICATE = "certificate";
+
+    /** The ids of those that take new files. */
+    public List<String> open() {
+        List<String> ids = new ArrayList<>(declared.stream().filter(kind -> !kind.closed()).map(FileKind::id).toList());
+        if (declared.stream().noneMatch(kind -> kind.id().equals(CERTIFICATE) || (kind.certificate() && !kind.closed()))) {
+            ids.add(CERTIFICATE);
+        }
+        return ids;
+    }
+
+    public Translated label(String id) {
+        return declared.stream()
+                .filter(kind -> kind.id().equals(id))
+                .findFirst()
+                .map(kind -> Translated.by(language -> kind.label().in(language.locale())))
+                .orElseGet(() -> id.equals(CERTIFICATE) ? Translated.of("part.conformity") : new Translated(id, id));
+    }
+
+    /** The open kind with this id, or else the only one with this label. */
+    Optional<String> find(String typed) {
+        if (open().contains(typed)) {
+            return Optional.of(typed);
+        }
+        List<String> fitting = open().stream()
+                .filter(id -> Stream.of(id, label(id).english(), label(id).chinese()).anyMatch(name -> Lots.tidy(name).equalsIgnoreCase(Lots.tidy(typed))))
+                .toList();
+        return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
+    }
+
+    /** The kinds that rules see for a file of this kind. */
+    Stream<String> countedAs(String id) {
+        return Stream.concat(
+                Stream.of(id),
+                declared.stream().filter(kind -> kind.certificate() && id.equals(CERTIFICATE)).map(FileKind::id));
+    }
+}

@@ -1,0 +1,57 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.chain.gateway.Outcome;
+
+/** Stores where the notes of attachments are in the log, and submits refused ones again. */
+@ApplicationScoped
+class AttachmentNoteTask implements Chore {
+    private static final int SUBMISSIONS_PER_RUN_MAX = 200;
+    private static final Duration AFTER_REFUSAL = Duration.ofMinutes(15);
+
+    private final UnitOfWork unitOfWork;
+    private final Organisations organisations;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+
+    @Inject
+    AttachmentNoteTask(UnitOfWork unitOfWork, Organisations organisations, Outbox outbox, ChainGateway chain) {
+        this.unitOfWork = unitOfWork;
+        this.organisations = organisations;
+        this.outbox = outbox;
+        this.chain = chain;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+        return (session, look) -> new AttachmentRepository(session).firstDue(NEVER);
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        String party = organisations.brandParty(brand);
+        unitOfWork.inDatabaseOf(brand, session -> {
+            AttachmentRepository attachments = new AttachmentRepository(session);
+            for (long id : attachments.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
+                outbox.refused(session, id)
+                        .ifPresent(refused -> attachments.setResubmitted(
+                                id, outbox.addAgain(session, brand, party, refused.statements()), unitOfWork.now() + AFTER_REFUSAL.toMillis()));
+                outbox.certified(session, id).ifPresent(sent -> {
+                    if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
+                        // entries follow their batch's own leaf
+                        attachments.setFinal(id, batch.firstIndex() + 1 + sent.firstEntry());
+                    }
+                });
+            }
+            return true;
+        });
+    }
+}

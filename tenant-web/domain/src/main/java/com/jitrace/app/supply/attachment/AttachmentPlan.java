@@ -1,0 +1,14 @@
+package com.jitrace.app.supply.attachment;
+
+import java.util.List;
+import com.jitrace.app.table.FieldFault;
+
+/**
+ * What a list of requests would do.
+ *
+ * @param drafts of the requests without a fault
+ */
+record AttachmentPlan(AttachmentScope scope, List<Draft> drafts, List<FieldFault> faults) {
+    /** @param isNew false if this subject has the file already, or gets it from an earlier request */
+    record Draft(AttachmentRequest request, String kind, AttachmentSubject subject, boolean isNew) {}
+}

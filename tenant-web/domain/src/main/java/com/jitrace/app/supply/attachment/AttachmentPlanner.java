@@ -1,0 +1,91 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import java.util.Set;
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import com.jitrace.app.goods.media.MediaFile;
+import java.util.Map;
+import java.util.List;
+import com.jitrace.app.goods.code.IssuedItem;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.HashMap;
+import com.jitrace.app.table.FieldFault;
+import java.util.stream.Collectors;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import java.util.ArrayList;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.goods.code.Code;
+
+/** Checks requests to attach files, and stores nothing. Call it outside transactions. */
+@ApplicationScoped
+class AttachmentPlanner {
+    private final UnitOfWork unitOfWork;
+    private final VisibleCodes visibleCodes;
+    private final ProductFiles files;
+    private final SubjectQueries subjects;
+    private final ChainRules rules;
+
+    @Inject
+    AttachmentPlanner(UnitOfWork unitOfWork, VisibleCodes visibleCodes, ProductFiles files, SubjectQueries subjects, ChainRules rules) {
+        this.unitOfWork = unitOfWork;
+        this.visibleCodes = visibleCodes;
+        this.files = files;
+        this.subjects = subjects;
+        this.rules = rules;
+    }
+
+    AttachmentPlan plan(AttachmentScope scope, List<AttachmentRequest> requests) {
+        if (!rules.haveNotes()) {
+            return new AttachmentPlan(scope, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
+        }
+        Map<String, IssuedItem> items = items(requests);
+        Set<String> uploaded = unitOfWork.inOwnDatabase(session -> files.findAll(session, requests.stream().map(AttachmentRequest::file).toList())
+                .values().stream()
+                .filter(file -> !file.kind().isVideo())
+                .map(MediaFile::hash)
+                .collect(Collectors.toSet()));
+        return unitOfWork.readDatabaseOf(scope.brand(), session -> {
+            SubjectFinder finder = new SubjectFinder(session, scope, items, subjects);
+            Set<List<Object>> attached = new AttachmentRepository(session).ofFiles(uploaded).stream()
+                    .map(one -> List.<Object>of(one.kind(), one.file(), one.subject()))
+                    .collect(Collectors.toCollection(HashSet::new));
+            List<AttachmentPlan.Draft> drafts = new ArrayList<>();
+            List<FieldFault> faults = new ArrayList<>();
+            for (AttachmentRequest request : requests) {
+                try {
+                    String kind = kind(scope.kinds(), request.kind());
+                    if (!uploaded.contains(request.file())) {
+                        throw new SubjectFinder.NotFound("file", "attachment.not-uploaded");
+                    }
+                    finder.find(request).forEach(subject -> drafts.add(
+                            new AttachmentPlan.Draft(request, kind, subject, attached.add(List.of(kind, request.file(), subject)))));
+                } catch (SubjectFinder.NotFound e) {
+                    faults.add(e.fault().inLine(request.line()));
+                }
+            }
+            return new AttachmentPlan(scope, drafts, faults);
+        });
+    }
+
+    private static String kind(AttachmentKinds kinds, String typed) throws SubjectFinder.NotFound {
+        if (typed.isEmpty() && kinds.open().size() == 1) {
+            return kinds.open().getFirst();
+        }
+        return kinds.find(typed).orElseThrow(() -> new SubjectFinder.NotFound("kind", "attachment.kind-unknown", String.join(", ", kinds.open())));
+    }
+
+    /** By the texts of their codes. */
+    private Map<String, IssuedItem> items(List<AttachmentRequest> requests) {
+        OrganisationId self = unitOfWork.user().organisation();
+        Map<String, Code> codes = visibleCodes.read(
+                self, requests.stream().flatMap(request -> request.codes().stream().limit(AttachmentRequest.CODES_MAX)).toList());
+        Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
+        Map<String, IssuedItem> items = new HashMap<>();
+        codes.forEach((text, code) -> Optional.ofNullable(located.get(code)).ifPresent(item -> items.put(text, item)));
+        return items;
+    }
+}

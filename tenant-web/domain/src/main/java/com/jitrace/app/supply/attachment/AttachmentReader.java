@@ -1,0 +1,115 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import java.util.function.UnaryOperator;
+import com.jitrace.app.text.Translated;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import java.util.Optional;
+import java.util.Map;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.ListQuery;
+import java.util.List;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import com.jitrace.app.sync.projection.BatchOwners;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.organisation.account.Role;
+
+/** Shows a brand all files on its goods, and a partner those that it attached. Call it outside transactions. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+public class AttachmentReader {
+    /** @param file its SHA-256 */
+    public record ItemFile(Translated kind, String file) {}
+
+    private final UnitOfWork unitOfWork;
+    private final AttachmentAccess access;
+    private final HeldFileReader heldFiles;
+    private final SubjectQueries subjects;
+    private final BatchOwners batchOwners;
+
+    @Inject
+    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, HeldFileReader heldFiles, SubjectQueries subjects, BatchOwners batchOwners) {
+        this.unitOfWork = unitOfWork;
+        this.access = access;
+        this.heldFiles = heldFiles;
+        this.subjects = subjects;
+        this.batchOwners = batchOwners;
+    }
+
+    /**
+     * With the withdrawn ones.
+     *
+     * @param party a supplier's own party for the brand, or ""
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
+    public ListRows<AttachmentRow> page(String party, ListQuery query) {
+        return access.find(party)
+                .map(scope -> unitOfWork
+                        .readDatabaseOf(
+                                scope.brand(), session -> new AttachmentRepository(session).page(scope.isOwn() ? "" : scope.party().id(), query))
+                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(session, scope, some))))
+                .orElseGet(() -> ListRows.of(List.of(), query));
+    }
+
+    /** Those that count for any of these items, newest first. */
+    public List<AttachmentRow> ofItems(String ref, Run.Span items) {
+        return scope(ref)
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(session, scope, visible(session, scope, ref, items))))
+                .orElse(List.of());
+    }
+
+    /** Another party's item does not tell a partner its lot or heat. */
+    private List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
+        if (!scope.isOwn() && SubjectQueries.madeBy(session, scope.party().id(), ref, List.of(items)).isEmpty()) {
+            return List.of();
+        }
+        return heldFiles.attachments(session, ref, items).stream()
+                .filter(one -> scope.isOwn() || one.author().equals(scope.party().id()))
+                .toList();
+    }
+
+    /** What the own brand holds for one of its items: the certificate of its record, and its attachments. */
+    public List<ItemFile> held(String ref, int index) {
+        Run.Span item = new Run.Span(index, index);
+        return scope(ref)
+                .filter(AttachmentScope::isOwn)
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> Stream.concat(
+                                heldFiles.held(session, HeldFileReader.records(session, ref, item)).stream()
+                                        .map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
+                                heldFiles.attachments(session, ref, item).stream()
+                                        .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
+                        .distinct()
+                        .toList()))
+                .orElse(List.of());
+    }
+
+    /** The names of those whose heats the own brand can attach files to, by their parties. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public Map<String, String> makers() {
+        return access.find("")
+                .filter(AttachmentScope::isOwn)
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> subjects.makers(session, scope)))
+                .orElse(Map.of());
+    }
+
+    private Optional<AttachmentScope> scope(String ref) {
+        return batchOwners.owner(ref).flatMap(access::forBrand);
+    }
+
+    private List<AttachmentRow> rows(Session session, AttachmentScope scope, List<Attachment> attachments) {
+        Map<String, String> names = new HashMap<>();
+        UnaryOperator<String> name = party -> names.computeIfAbsent(party, first -> subjects.name(session, scope, party));
+        return attachments.stream()
+                .map(one -> new AttachmentRow(
+                        one,
+                        scope.kinds().label(one.kind()),
+                        name.apply(one.author()),
+                        one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
+                        one.subject() instanceof AttachmentSubject.ProductionLot lot ? subjects.label(session, lot) : ""))
+                .toList();
+    }
+}

@@ -1,0 +1,27 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.ItemNumbers;
+
+/**
+ * An attachment with the words for its reader.
+ *
+ * @param author its name
+ * @param maker the name of a heat's maker, or ""
+ * @param lot the label of its lot, or ""
+ */
+public record AttachmentRow(Attachment attachment, Translated kind, String author, String maker, String lot) {
+    /** Like "Heat H4711". */
+    public Translated subject() {
+        return describe(attachment.subject(), lot);
+    }
+
+    static Translated describe(AttachmentSubject subject, String lot) {
+        return switch (subject) {
+            case AttachmentSubject.Items items -> Translated.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
+            case AttachmentSubject.ProductionLot any -> Translated.of("attachment.of-lot", lot);
+            case AttachmentSubject.Heat heat -> Translated.of("attachment.of-heat", heat.number());
+        };
+    }
+}

@@ -1,0 +1,52 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.account.Allowed;
+import jakarta.enterprise.inject.Produces;
+import com.jitrace.app.organisation.account.Role;
+
+/** Attaches files to items, lots and heats, and withdraws them. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+public class AttachmentService {
+    private final UnitOfWork unitOfWork;
+    private final AttachmentAccess access;
+    private final AttachmentPlanner planner;
+    private final AttachmentWriter writer;
+
+    @Inject
+    AttachmentService(UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+        this.unitOfWork = unitOfWork;
+        this.access = access;
+        this.planner = planner;
+        this.writer = writer;
+    }
+
+    /**
+     * Repeatable.
+     *
+     * @param party a supplier's own party for the brand, or ""
+     */
+    public ListOutcome attach(String party, AttachmentRequest request) {
+        return access.find(party)
+                .map(scope -> planner.plan(scope, List.of(request)))
+                .map(plan -> plan.faults().isEmpty() ? writer.write(plan) : new ListOutcome.NotStored(plan.faults()))
+                .orElseGet(() -> ListOutcome.NotStored.of("party", "attachment.no-brand"));
+    }
+
+    /** The file counts no more, and stays in the list. Only the brand may, so that a supplier cannot take back what parts were accepted with. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public boolean withdraw(String id) {
+        return unitOfWork.inOwnDatabase(session -> new AttachmentRepository(session).withdraw(id, unitOfWork.now()));
+    }
+
+    @Produces
+    static FeatureUse useOfAttachment() {
+        return AttachmentRepository.featureUse();
+    }
+}

@@ -1,0 +1,35 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.goods.lot.Lots;
+import java.util.Locale;
+
+/** What a file belongs to. */
+public sealed interface AttachmentSubject {
+    /** Neighbouring items of one batch. */
+    record Items(String ref, int first, int last) implements AttachmentSubject {
+        /** Like {@code 7F3KQ/0-11}. */
+        public String name() {
+            return ref + "/" + first + (last > first ? "-" + last : "");
+        }
+    }
+
+    /** One of the brand's production lots. */
+    record ProductionLot(String id) implements AttachmentSubject {}
+
+    /**
+     * The parts, of any part number, whose records by this party name this lot.
+     *
+     * @param number in capitals
+     */
+    record Heat(String maker, String number) implements AttachmentSubject {
+        public Heat {
+            number = Lots.tidy(number).toUpperCase(Locale.ROOT);
+        }
+
+        /** The record of several pieces may have their lot's number as its serial. */
+        static Heat of(StoredRecord record) {
+            return new Heat(record.authorParty(), record.lot().isEmpty() && record.last() > record.first() ? record.serial() : record.lot());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.goods.media.SharingFiles;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import java.util.Optional;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.goods.media.FileArchive;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.chain.entry.Note;
+
+/** Gives the brand its copies of the files, and then stores the attachments with their notes. Call it outside transactions. */
+@ApplicationScoped
+class AttachmentWriter {
+    private static final int NOTES_PER_SUBMISSION_MAX = 500;
+
+    private final UnitOfWork unitOfWork;
+    private final SharingFiles sharing;
+    private final Organisations organisations;
+    private final Outbox outbox;
+
+    @Inject
+    AttachmentWriter(UnitOfWork unitOfWork, SharingFiles sharing, Organisations organisations, Outbox outbox) {
+        this.unitOfWork = unitOfWork;
+        this.sharing = sharing;
+        this.organisations = organisations;
+        this.outbox = outbox;
+    }
+
+    /** Stores all new attachments of a plan, or none. The submissions are the brand's, so a partner is not told them. */
+    ListOutcome write(AttachmentPlan plan) {
+        AttachmentScope scope = plan.scope();
+        List<Attachment> added = plan.drafts().stream().filter(AttachmentPlan.Draft::isNew).map(draft -> attachment(scope, draft)).toList();
+        Optional<String> refusal = sharing.handOver(
+                scope.party().organisation(), scope.brand(), added.stream().map(Attachment::file).distinct().toList());
+        if (refusal.isPresent()) {
+            return ListOutcome.NotStored.of("file", refusal.get());
+        }
+        // the brand signs, so that a consumer's proof needs no partner's authorisation
+        String signer = organisations.brandParty(scope.brand());
+        List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), session -> {
+            List<Long> rows = new ArrayList<>();
+            for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {
+                List<Attachment> some = added.subList(from, Math.min(added.size(), from + NOTES_PER_SUBMISSION_MAX));
+                rows.add(outbox.add(
+                        session, scope.brand(), signer, "attachment", unitOfWork.user(), some.stream().map(one -> new Note(one.id())).toList()));
+                new AttachmentRepository(session).add(some, rows.getLast());
+            }
+            return rows;
+        });
+        return new ListOutcome.Stored(added.stream().map(Attachment::id).toList(), added.size(), 0, scope.isOwn() ? submissions : List.of());
+    }
+
+    private Attachment attachment(AttachmentScope scope, AttachmentPlan.Draft draft) {
+        String name = FileArchive.withoutFolders(draft.request().name()).codePoints()
+                .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE)
+                .limit(Attachment.NAME_CHARACTERS_MAX)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+        return new Attachment(
+                draft.kind(), draft.request().file(), name, draft.subject(), scope.party().id(), unitOfWork.now(), unitOfWork.newId(), unitOfWork.newId(), 0, 0);
+    }
+}

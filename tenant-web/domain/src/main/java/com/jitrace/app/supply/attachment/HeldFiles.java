@@ -1,0 +1,89 @@
+package com.jitrace.app.supply.attachment;
+
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import com.jitrace.app.supply.part.StoredRecord;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
+import java.util.HashSet;
+import java.util.HashMap;
+import com.jitrace.app.goods.context.FileFacts;
+import java.util.stream.Collectors;
+import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.NavigableMap;
+import com.jitrace.app.sync.readmodel.Run;
+
+/** The files that a brand holds for some items of a batch: on the items, their lots and their heats, and in their records. */
+final class HeldFiles implements FileFacts.OfItems {
+    private final AttachmentRepository repository;
+    private final AttachmentKinds kinds;
+    private final NavigableMap<Integer, List<Attachment>> attachedFrom = new TreeMap<>();
+    private final BitSet certified = new BitSet();
+    private final Map<String, List<Attachment>> byLot = new HashMap<>();
+
+    /** @param records of these items, without those that the chain refused */
+    HeldFiles(AttachmentRepository repository, AttachmentKinds kinds, String ref, Run.Span items, List<StoredRecord> records, Predicate<StoredRecord> isCertified) {
+        this.repository = repository;
+        this.kinds = kinds;
+        attachedFrom.put(0, new ArrayList<>());
+        for (Attachment one : repository.ofItems(ref, items)) {
+            AttachmentSubject.Items named = (AttachmentSubject.Items) one.subject();
+            add(named.first(), named.last(), List.of(one));
+        }
+        Map<AttachmentSubject, List<Attachment>> byHeat = repository
+                .ofHeats(records.stream().map(record -> AttachmentSubject.Heat.of(record).number()).toList())
+                .stream()
+                .collect(Collectors.groupingBy(Attachment::subject));
+        for (StoredRecord record : records) {
+            add(record.first(), record.last(), byHeat.getOrDefault(AttachmentSubject.Heat.of(record), List.of()));
+            if (isCertified.test(record)) {
+                certified.set(record.first(), record.last() + 1);
+            }
+        }
+    }
+
+    private void add(int first, int last, List<Attachment> attachments) {
+        if (!attachments.isEmpty()) {
+            attachedFrom.putIfAbsent(first, new ArrayList<>(at(first)));
+            attachedFrom.putIfAbsent(last + 1, new ArrayList<>(at(last + 1)));
+            attachedFrom.subMap(first, last + 1).values().forEach(list -> list.addAll(attachments));
+        }
+    }
+
+    private List<Attachment> at(int index) {
+        return Objects.requireNonNull(attachedFrom.floorEntry(index)).getValue();
+    }
+
+    /** Those of any of these items, without their lots. */
+    List<Attachment> attachments(Run.Span items) {
+        return Stream.concat(at(items.first()).stream(), attachedFrom.subMap(items.first(), items.last() + 1).values().stream().flatMap(List::stream))
+                .distinct()
+                .toList();
+    }
+
+    List<Attachment> ofLot(String id) {
+        return byLot.computeIfAbsent(id, repository::ofLot);
+    }
+
+    @Override
+    public Set<Integer> cuts() {
+        Set<Integer> cuts = new HashSet<>(attachedFrom.keySet());
+        for (int first = certified.nextSetBit(0); first >= 0; first = certified.nextSetBit(certified.nextClearBit(first))) {
+            cuts.addAll(List.of(first, certified.nextClearBit(first)));
+        }
+        return cuts;
+    }
+
+    @Override
+    public Set<String> kinds(int index, String lotId) {
+        return Stream.concat(
+                        Stream.concat(at(index).stream(), ofLot(lotId).stream()).map(Attachment::kind),
+                        certified.get(index) ? Stream.of(AttachmentKinds.CERTIFICATE) : Stream.empty())
+                .flatMap(kinds::countedAs)
+                .collect(Collectors.toSet());
+    }
+}

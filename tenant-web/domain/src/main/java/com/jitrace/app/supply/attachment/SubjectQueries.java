@@ -1,0 +1,90 @@
+package com.jitrace.app.supply.attachment;
+
+import com.jitrace.app.sync.readmodel.SharedJourneys;
+import java.util.Set;
+import org.hibernate.Session;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.organisation.partner.Partners;
+import java.util.Optional;
+import java.util.Map;
+import com.jitrace.app.goods.lot.Lots;
+import java.util.List;
+import java.util.LinkedHashMap;
+import jakarta.inject.Inject;
+import com.jitrace.app.goods.catalogue.Gtin;
+import java.time.Clock;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import java.util.BitSet;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+
+/** Reads the items, lots and makers that files can belong to, in a session of the brand's database. */
+@ApplicationScoped
+class SubjectQueries {
+    private static final Set<String> MAKING = Set.of(Act.COMMISSION.written(), Act.RELEASE.written());
+
+    private final ReadModel model;
+    private final Lots lots;
+    private final Catalogue catalogue;
+    private final Partners partners;
+    private final Clock clock;
+
+    @Inject
+    SubjectQueries(ReadModel model, Lots lots, Catalogue catalogue, Partners partners, Clock clock) {
+        this.model = model;
+        this.lots = lots;
+        this.catalogue = catalogue;
+        this.partners = partners;
+        this.clock = clock;
+    }
+
+    /** Those in force that let a partner register parts or release goods. */
+    List<CertifiedAuthorisation> authorisationsToMake(Session session, String party) {
+        return model.authorisationsOf(session, party).stream()
+                .filter(one -> one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
+                .toList();
+    }
+
+    /** Those of these items that the party registered or released. */
+    static BitSet madeBy(Session session, String party, String ref, List<Run.Span> items) {
+        BitSet made = new BitSet();
+        new SharedJourneys(session).of(ref, items, Set.of()).stream()
+                .filter(journey -> journey.events().stream().anyMatch(event -> MAKING.contains(event.act()) && event.author().equals(party)))
+                .forEach(journey -> made.set(journey.run().first(), journey.run().last() + 1));
+        return made;
+    }
+
+    List<ProductionLot> lots(Session session, String label) {
+        return lots.labelled(session, label);
+    }
+
+    boolean hasGtin(Session session, ProductionLot lot, String typed) {
+        return catalogue.find(session, lot.productId())
+                .filter(product -> Gtin.read(typed).map(Gtin::value).equals(Optional.of(product.gtin())))
+                .isPresent();
+    }
+
+    /** The names of the brand and of all who ever might register its parts, by their parties. */
+    Map<String, String> makers(Session session, AttachmentScope own) {
+        Map<String, String> names = new LinkedHashMap<>();
+        model.authorisations(session).stream()
+                .filter(one -> one.acts().contains(Act.COMMISSION.written()))
+                .map(CertifiedAuthorisation::toParty)
+                .distinct()
+                .forEach(party -> partners.name(session, party).ifPresent(name -> names.put(party, name)));
+        names.put(own.party().id(), own.brandName());
+        return names;
+    }
+
+    /** A party's name as the reader may know it; "" if it is unknown. */
+    String name(Session session, AttachmentScope reader, String party) {
+        return reader.isOwn() && party.equals(reader.party().id()) ? reader.brandName() : partners.name(session, party).orElse("");
+    }
+
+    String label(Session session, AttachmentSubject.ProductionLot lot) {
+        return lots.label(session, lot.id()).orElse("");
+    }
+}
