@@ -25,6 +25,11 @@
   </div>
 @endif
 @if(comparing.step() == 0)
+  @if(!page.itemPictures().isEmpty())
+    <p>${text.say("compare.item-picture")}</p>
+    <p class="pictures">@for(var one : page.itemPictures())<img src="${one.address()}" alt="${one.words()}" loading="lazy"
+        data-testid="item-picture" />@endfor</p>
+  @endif
   @if(!page.signs().isEmpty())
     <p>${text.say("page.signs")}</p>
     <ul class="numbered" lang="${page.productSection().language()}"

@@ -22,6 +22,7 @@
   @template.owning(page, parts)
   @if(page.isKnown())
     @template.product(page)
+      @template.itemfacts(page)
   @else
     <section class="card" data-testid="product">
       <h2>${text.say(page.state().equals("MISTYPED") ? "page.typed" : "fact.code")}</h2>

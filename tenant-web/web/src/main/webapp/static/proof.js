@@ -45,6 +45,10 @@
       ...label, genesis, succession, pinned: dataset.genesis, state: document.querySelector('[data-state]').dataset.state,
       now: Date.now(), fallback: () => load('/static/noble-ed25519.js', dataset.noble),
     });
+    if (dataset.facts) {
+      const {checkFacts} = await load('/static/facts.js', dataset.facts);
+      found.steps.push({id: 'facts', result: await checkFacts(verifier, answer)});
+    }
     return {answer, found, fits: found.steps.every(step => step.result === 'ok')};
   }
 
@@ -94,13 +98,25 @@
     }
   }
 
+  // the files of the item: what the page links to must have the hashes that the proof leads to
+  async function itemFiles({facts = []}) {
+    const files = facts.filter(fact => fact.address);
+    if (!files.length) return [];
+    try {
+      const hashes = await Promise.all(files.map(file => sha256(file.address)));
+      return [{id: 'item-files', result: files.every((file, at) => file.value === hashes[at]) ? 'ok' : 'no'}];
+    } catch (unread) {
+      return [{id: 'item-files', result: 'none'}];
+    }
+  }
+
   async function check() {
     const words = await panel.words();
     result.textContent = words['check.working'];
     try {
       const {answer, found} = await prove(), page = await load('/static/proved.js', dataset.proved);
-      const steps = [...found.steps, ...await pictures(answer), page.compare(words, answer)];
-      page.write(words, found);
+      const steps = [...found.steps, ...await pictures(answer), ...await itemFiles(answer), page.compare(words, answer)];
+      page.write(words, found, answer);
       const all = steps.every(step => step.result === 'ok') ? 'ok' : steps.some(step => step.result === 'no') ? 'no' : 'none';
       show(words, {steps, facts: found.facts}, all);
     } catch (broken) {

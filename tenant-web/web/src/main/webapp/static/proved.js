@@ -10,7 +10,7 @@ const element = (name, textContent) => Object.assign(document.createElement(name
 const FOUNDATION = ['code', 'state', 'journey', 'block', 'signed', 'genesis'];
 const OBSERVATIONS = ['observe', 'purchase', 'opened', 'opened-withdrawn'];
 
-export function write(words, {steps, facts, proved}) {
+export function write(words, {steps, facts, proved}, answer) {
   if (!proved.steps || steps.some(step => FOUNDATION.includes(step.id) && step.result !== 'ok')) return;
   const box = document.getElementById('check-proved'), list = element('ol', '');
   const country = region => new Intl.DisplayNames(language, {type: 'region'}).of(region.slice(0, 2)) + (region.endsWith('-ZZZ') ? '' : ` (${region})`);
@@ -19,6 +19,10 @@ export function write(words, {steps, facts, proved}) {
   const when = new Date(facts.time).toLocaleString(language, {dateStyle: 'long', timeStyle: 'short'});
   box.replaceChildren(element('h3', words['check.proved'].replace('%time%', when)),
     element('p', [proved.brand, words['why.status.' + proved.status]].filter(Boolean).join(' · ')), list);
+  // as they are recorded, because the words for them are the server's
+  if (steps.some(step => step.id === 'facts' && step.result === 'ok')) {
+    box.append(...(answer.facts || []).filter(fact => !fact.address).map(fact => element('p', `${fact.name}: ${fact.value}`)));
+  }
   box.hidden = false;
 }
 
@@ -37,6 +41,15 @@ function isProductOf(sheet) {
   const signs = [...document.querySelectorAll('[data-testid=signs] li')].map(sign => tidy(sign.textContent));
   return said('.product') === tidy(expected('name')) && said('[data-testid=description]') === tidy(expected('description'))
     && (!!said('[data-testid=compare-step]') || signs.join('\n') === [...expected('signs')].map(tidy).join('\n'));
+}
+
+/** Whether the page has the values and files of the answer, and no others. */
+function hasFactsOf({facts = []}) {
+  const rows = [...document.querySelectorAll('#item-facts dl > div')], addresses = facts.map(fact => fact.address);
+  const pictures = [...document.querySelectorAll('#compare img')].map(image => image.getAttribute('src'));
+  return rows.length === facts.length && rows.every((row, at) => tidy(row.textContent) === tidy(facts[at].label + facts[at].text)
+    && row.querySelector('a')?.getAttribute('href') === addresses[at])
+    && pictures.every(address => addresses.includes(address) || /^\/media\/\w+\/\w+\.jpg$/.test(address));
 }
 
 /** The keys of the sentences about the registration that the page must have. */
@@ -65,7 +78,7 @@ export function compare(words, answer) {
     && (state !== answer.state || (doubted && state !== 'SOLD') || top.includes(tidy(answer.headline)))
     && (state !== 'SOLD' || !answer.sale || top.includes(day(answer.sale.date)))
     && warnings(answer).every(key => new RegExp(pattern(words[key])).test(top))
-    && stops.every((stop, at) => isStep(stop, steps[at]));
+    && stops.every((stop, at) => isStep(stop, steps[at])) && hasFactsOf(answer);
   // the proof has only the newest sheet, and the page shows the one that the item was released with
   const otherProduct = !!answer.proof?.sheet && !isProductOf(JSON.parse(answer.proof.sheet));
   if (!fits || (otherProduct && !answer.productAsReleased)) return {id: 'words', result: 'no'};

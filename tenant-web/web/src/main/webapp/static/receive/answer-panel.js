@@ -50,4 +50,10 @@ function showRecord(record) {
     fact.querySelector('dd').textContent = text;
     fact.hidden = !text;
   }
+  const files = section.querySelector('[data-files]');
+  const links = (record.files ?? []).flatMap(({ label, sha256 }) => [
+    ' · ',
+    Object.assign(document.createElement('a'), { href: '/console/partfile?hash=' + sha256, textContent: label }),
+  ]);
+  files.querySelector('dd').replaceChildren(...(links.length ? links.slice(1) : [files.dataset.files]));
 }

@@ -1,5 +1,6 @@
 package com.jitrace.chain.cli;
 
+import com.jitrace.chain.proof.FactCheck;
 import static com.jitrace.chain.proof.JsonParts.child;
 import static com.jitrace.chain.proof.NotProved.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -153,6 +154,7 @@ public final class Checker {
                 .ifPresent(age -> require(
                         age.compareTo(ANSWER_AGE_MAX) < 0,
                         "age: the block is " + age.toMinutes() + " minutes from this clock"));
+        FactCheck.checkFiles(server, answer);
         print(signers, label.get(), proved);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.chain.cli;
 
+import static com.jitrace.chain.proof.JsonParts.children;
 import static com.jitrace.chain.proof.JsonParts.child;
 
 import com.jitrace.chain.entry.CanonicalJson;
@@ -42,6 +43,8 @@ final class ItemSentences {
         lines.add(("issued by " + answer.text("brand") + " for "
                         + child(answer, "product").text("name"))
                 .replaceAll("\\p{Cc}", " "));
+        children(answer, "facts")
+                .forEach(fact -> lines.add(("recorded: " + fact.text("name") + " is " + fact.text("value")).replaceAll("\\p{Cc}", " ")));
         Stream.of(
                         Optional.ofNullable(WARNINGS.get(proved.status())),
                         owner.get("disputed")

@@ -63,6 +63,7 @@ public final class AnswerCheck {
     public static Proved check(Signers signers, CanonicalJson answer, Label label) {
         AnswerCheck check = new AnswerCheck(signers, answer);
         String status = check.status(check.withBoundCode(label));
+        FactCheck.check(signers, answer);
         return new Proved(status, check.blocks.stream().min(Comparator.comparingLong(BlockHeader::time)), answer);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackItem;
 import java.util.List;
@@ -9,9 +10,10 @@ import java.util.List;
  *
  * @param items as the packs were asked
  * @param findings the most serious first
+ * @param facts the step values and files that the brand shows, which the proof does cover
  */
-public record PackReasons(List<PackItem> items, List<PackFinding> findings) {
-    public static final PackReasons NONE = new PackReasons(List.of(), List.of());
+public record PackReasons(List<PackItem> items, List<PackFinding> findings, List<PageFact> facts) {
+    public static final PackReasons NONE = new PackReasons(List.of(), List.of(), List.of());
 
     boolean adviseAgainst() {
         return findings.stream().anyMatch(PackFinding::stops);

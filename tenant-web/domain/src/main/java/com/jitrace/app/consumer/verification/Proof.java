@@ -18,8 +18,9 @@ public record Proof(StateProof state, Optional<OfItem> item, Optional<AdoptedSer
         this(state, item, Optional.empty());
     }
 
-    public Proof withoutSerial() {
-        return new Proof(state, item);
+    /** For a copy that stays public for good: without the serial, and without what the brand may stop showing. */
+    public Proof forSite() {
+        return new Proof(state, item.map(one -> new OfItem(one.id(), one.code(), one.more(), one.entries(), one.said(), OfFacts.NONE)));
     }
 
     /**
@@ -32,11 +33,21 @@ public record Proof(StateProof state, Optional<OfItem> item, Optional<AdoptedSer
      * @param said contents of which the chain has only hashes
      */
     public record OfItem(
-            String id, CodeLookup.CodeOpening code, List<StateProof> more, List<EntryProof> entries, Said said) {
+            String id, CodeLookup.CodeOpening code, List<StateProof> more, List<EntryProof> entries, Said said, OfFacts facts) {
         public OfItem {
             more = List.copyOf(more);
             entries = List.copyOf(entries);
         }
+    }
+
+    /**
+     * What leads from the entries to the step values and files that the answer shows.
+     *
+     * @param documents canonical JSON
+     * @param batches the leaves that say who signed the notes of files
+     */
+    public record OfFacts(List<String> documents, List<EntryProof> batches) {
+        static final OfFacts NONE = new OfFacts(List.of(), List.of());
     }
 
     /**

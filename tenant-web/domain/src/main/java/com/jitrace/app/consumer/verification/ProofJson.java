@@ -61,6 +61,10 @@ final class ProofJson {
                         .orElse(own)));
         array("more", item.more(), this::state);
         array("entries", item.entries(), this::entry);
+        if (!item.facts().documents().isEmpty()) {
+            out.append(',').append(fieldsOf(CanonicalJson.EMPTY.with("documents", item.facts().documents())));
+            array("batches", item.facts().batches(), this::entry);
+        }
         array("openings", item.said().openings(), opened -> {
             out.append("{\"salt\":\"")
                     .append(HexFormat.of().formatHex(opened.salt()))

@@ -1,5 +1,10 @@
 package com.jitrace.app.consumer.verification;
 
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import com.jitrace.app.consumer.pagefact.PageFact;
+import java.util.stream.Collectors;
+import java.util.SortedSet;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -20,6 +25,7 @@ public class Proving {
     private static final int ENTRIES_MAX = 500;
 
     private static final int UNITS_MAX = 16;
+    private static final int ATTEMPTS_MAX = 3;
 
     private final ChainGateway chain;
 
@@ -50,26 +56,44 @@ public class Proving {
         }
         Verdict verdict = answer.verdict();
         if (verdict.item().isPresent() && answer.ground().isPresent()) {
-            return Optional.of(prove(verdict.item().get(), answer.ground().get()));
+            return Optional.of(prove(verdict.item().get(), answer.ground().get(), verdict.packs().facts()));
         }
         return verdict.state() == State.UNKNOWN && !verdict.isGuessable()
                 ? Code.read(verdict.code()).map(code -> new Proof(chain.state("batch." + code.ref()), Optional.empty()))
                 : Optional.empty();
     }
 
-    private Proof prove(IssuedItem item, ProofData ground) {
-        List<EntryProof> entries = ground.leaves().stream()
-                .limit(ENTRIES_MAX)
-                .flatMap(leaf -> chain.proof(leaf).stream())
+    private Proof prove(IssuedItem item, ProofData ground, List<PageFact> facts) {
+        SortedSet<Long> notes = facts.stream().filter(PageFact::isAttached).map(PageFact::entry).collect(Collectors.toCollection(TreeSet::new));
+        List<SignedNote> signed = notes.stream().flatMap(note -> signedNote(note).stream()).toList();
+        List<EntryProof> entries = Stream.concat(
+                        ground.leaves().stream().limit(ENTRIES_MAX).flatMap(leaf -> chain.proof(leaf).stream()),
+                        signed.stream().map(SignedNote::note))
                 .toList();
+        Proof.OfFacts ofFacts = new Proof.OfFacts(
+                facts.stream().flatMap(fact -> fact.documents().stream()).distinct().toList(),
+                signed.stream().map(SignedNote::batch).toList());
         String itemId = item.ref() + "/" + item.index();
         StateProof state = chain.state("item/" + itemId);
         List<StateProof> more =
                 keys(state, ground.units()).stream().map(chain::state).toList();
         return new Proof(
                 state,
-                Optional.of(new Proof.OfItem(itemId, ground.opening(), more, entries, ground.said())),
+                Optional.of(new Proof.OfItem(itemId, ground.opening(), more, entries, ground.said(), ofFacts)),
                 ground.serial());
+    }
+
+    private record SignedNote(EntryProof note, EntryProof batch) {}
+
+    /** Both lead to one checkpoint, though a new one may be published in between. Empty while none covers the note. */
+    private Optional<SignedNote> signedNote(long leaf) {
+        return Stream.generate(() -> chain.proof(leaf)
+                        .flatMap(note -> chain.proof(leaf - 1 - CanonicalJson.parse(note.leaf()).whole("i"))
+                                .filter(batch -> batch.checkpoint().equals(note.checkpoint()))
+                                .map(batch -> new SignedNote(note, batch))))
+                .limit(ATTEMPTS_MAX)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** The keys of further states on which the verdict depends. */

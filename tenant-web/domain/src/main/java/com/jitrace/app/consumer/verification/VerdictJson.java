@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDays;
@@ -81,6 +82,9 @@ public final class VerdictJson {
         if (!verdict.packs().findings().isEmpty()) {
             json.add("findings", findings(verdict, language));
         }
+        if (!verdict.packs().facts().isEmpty()) {
+            json.add("facts", facts(verdict, Texts.in(language)));
+        }
         if (!verdict.inside().isEmpty()) {
             json.add("inside", inside(verdict));
         }
@@ -135,6 +139,21 @@ public final class VerdictJson {
                         .add("severity", finding.severity().name())
                         .add("code", finding.code())
                         .add("detail", finding.in(Texts.in(language)))));
+        return all;
+    }
+
+    private static JsonArrayBuilder facts(Verdict verdict, Texts text) {
+        JsonArrayBuilder all = JsonFactory.array();
+        for (PageFact fact : verdict.packs().facts()) {
+            JsonObjectBuilder json = JsonFactory.object()
+                    .add("name", fact.name())
+                    .add("value", fact.value())
+                    .add("entry", fact.entry())
+                    .add("label", fact.label(text))
+                    .add("text", fact.text(text));
+            fact.file().ifPresent(file -> json.add("address", file.address()).add("mediaType", file.kind().mediaType()));
+            all.add(json);
+        }
         return all;
     }
 

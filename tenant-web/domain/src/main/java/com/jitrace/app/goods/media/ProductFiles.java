@@ -57,7 +57,7 @@ public class ProductFiles {
     }
 
     /** Those of these files that the session's database has, by their hashes. */
-    public Map<String, MediaFile> findAll(Session session, Collection<String> hashes) {
+    public static Map<String, MediaFile> findAll(Session session, Collection<String> hashes) {
         return session.findMultiple(MediaFile.class, hashes.stream().filter(Hash::isHex).distinct().toList()).stream()
                 .filter(Objects::nonNull)
                 .collect(Collectors.toMap(MediaFile::hash, file -> file));

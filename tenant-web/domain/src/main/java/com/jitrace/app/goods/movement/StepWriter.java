@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchBook;
-import com.jitrace.app.goods.lot.ContractLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.step.Action;
@@ -37,13 +36,13 @@ class StepWriter {
     private final Recording recording;
     private final Lots lots;
     private final UnitLabels labels;
-    private final ContractLots contractLots;
+    private final StepPreparation preparation;
     private final ShipmentSteps shipments;
 
     @Inject
-    StepWriter(Recording recording, Lots lots, UnitLabels labels, ContractLots contractLots, ShipmentSteps shipments) {
+    StepWriter(Recording recording, Lots lots, UnitLabels labels, StepPreparation preparation, ShipmentSteps shipments) {
         this.shipments = shipments;
-        this.contractLots = contractLots;
+        this.preparation = preparation;
         this.recording = recording;
         this.lots = lots;
         this.labels = labels;
@@ -75,30 +74,12 @@ class StepWriter {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
         Map<String, DespatchBook.Receiver> advised = shipments.addressees(checked.entries());
-        Map<String, String> opened = openLotsOfBrands(checked);
-        return (session, openings) -> write(session, who, checked, advised, new HashMap<>(opened), openings);
-    }
-
-    /** The ids of the lots that a contract manufacturer names, by {@link Draft#lotKey}. */
-    private Map<String, String> openLotsOfBrands(CheckedSteps checked) {
-        Map<String, String> ids = new HashMap<>();
-        Set<List<Object>> stated = new HashSet<>();
-        for (PlannedEntry entry : checked.entries()) {
-            BrandShare share = entry.share();
-            if (!share.own()
-                    && entry.action() instanceof Action.Release release
-                    && stated.add(List.of(share.products(), release))) {
-                release.lot()
-                        .ifPresent(label -> ids.put(
-                                Draft.lotKey(share.products(), label),
-                                contractLots.open(
-                                        share.party().tenant(),
-                                        share.products().iterator().next(),
-                                        label,
-                                        release.days())));
-            }
+        Optional<Refusal> withoutFile = preparation.handOverFiles(checked);
+        if (withoutFile.isPresent()) {
+            return (session, openings) -> new Recorded.NotRecorded(List.of(withoutFile.get()));
         }
-        return ids;
+        Map<String, String> opened = preparation.openLotsOfBrands(checked);
+        return (session, openings) -> write(session, who, checked, advised, new HashMap<>(opened), openings);
     }
 
     private Recorded write(

@@ -25,15 +25,13 @@ import com.jitrace.app.goods.code.Code;
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
-    private final ProductFiles files;
     private final SubjectQueries subjects;
     private final ChainRules rules;
 
     @Inject
-    AttachmentPlanner(UnitOfWork unitOfWork, VisibleCodes visibleCodes, ProductFiles files, SubjectQueries subjects, ChainRules rules) {
+    AttachmentPlanner(UnitOfWork unitOfWork, VisibleCodes visibleCodes, SubjectQueries subjects, ChainRules rules) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
-        this.files = files;
         this.subjects = subjects;
         this.rules = rules;
     }
@@ -43,7 +41,7 @@ class AttachmentPlanner {
             return new AttachmentPlan(scope, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
         }
         Map<String, IssuedItem> items = items(requests);
-        Set<String> uploaded = unitOfWork.inOwnDatabase(session -> files.findAll(session, requests.stream().map(AttachmentRequest::file).toList())
+        Set<String> uploaded = unitOfWork.inOwnDatabase(session -> ProductFiles.findAll(session, requests.stream().map(AttachmentRequest::file).toList())
                 .values().stream()
                 .filter(file -> !file.kind().isVideo())
                 .map(MediaFile::hash)

@@ -27,15 +27,13 @@ public class AttachmentReader {
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
-    private final HeldFileReader heldFiles;
     private final SubjectQueries subjects;
     private final BatchOwners batchOwners;
 
     @Inject
-    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, HeldFileReader heldFiles, SubjectQueries subjects, BatchOwners batchOwners) {
+    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, SubjectQueries subjects, BatchOwners batchOwners) {
         this.unitOfWork = unitOfWork;
         this.access = access;
-        this.heldFiles = heldFiles;
         this.subjects = subjects;
         this.batchOwners = batchOwners;
     }
@@ -63,11 +61,11 @@ public class AttachmentReader {
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
+    private static List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
         if (!scope.isOwn() && SubjectQueries.madeBy(session, scope.party().id(), ref, List.of(items)).isEmpty()) {
             return List.of();
         }
-        return heldFiles.attachments(session, ref, items).stream()
+        return HeldFileReader.attachments(session, ref, items).stream()
                 .filter(one -> scope.isOwn() || one.author().equals(scope.party().id()))
                 .toList();
     }
@@ -78,9 +76,9 @@ public class AttachmentReader {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> Stream.concat(
-                                heldFiles.held(session, HeldFileReader.records(session, ref, item)).stream()
+                                HeldFileReader.held(session, HeldFileReader.records(session, ref, item)).stream()
                                         .map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
-                                heldFiles.attachments(session, ref, item).stream()
+                                HeldFileReader.attachments(session, ref, item).stream()
                                         .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                         .distinct()
                         .toList()))

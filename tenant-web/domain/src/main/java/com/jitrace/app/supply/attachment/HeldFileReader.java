@@ -10,7 +10,6 @@ import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.goods.media.MediaFile;
 import java.util.List;
-import jakarta.inject.Inject;
 import com.jitrace.app.goods.context.FileFacts;
 import java.util.Comparator;
 import java.util.stream.Collectors;
@@ -21,26 +20,19 @@ import com.jitrace.app.supply.part.Parts;
 /** Reads the files that a brand holds for its items, in a session of its database. The caller has checked who may know. */
 @ApplicationScoped
 public class HeldFileReader implements FileFacts {
-    private final ProductFiles files;
-
-    @Inject
-    HeldFileReader(ProductFiles files) {
-        this.files = files;
-    }
-
     @Override
     public OfItems of(Session session, PackFile rules, String ref, Run.Span items) {
         return read(session, new AttachmentKinds(rules.files()), ref, items);
     }
 
-    private HeldFiles read(Session session, AttachmentKinds kinds, String ref, Run.Span items) {
+    private static HeldFiles read(Session session, AttachmentKinds kinds, String ref, Run.Span items) {
         List<StoredRecord> records = records(session, ref, items);
         Set<String> held = held(session, records);
         return new HeldFiles(new AttachmentRepository(session), kinds, ref, items, records, record -> held.contains(certificate(record)));
     }
 
     /** Those on any of these items, their lots or their heats, newest first. */
-    List<Attachment> attachments(Session session, String ref, Run.Span items) {
+    static List<Attachment> attachments(Session session, String ref, Run.Span items) {
         HeldFiles all = read(session, new AttachmentKinds(List.of()), ref, items);
         Stream<Attachment> ofLots = RunTable.READ_MODEL.read(session, ref, List.of(items)).stream()
                 .filter(run -> run.span().and(items).isPresent())
@@ -49,7 +41,7 @@ public class HeldFileReader implements FileFacts {
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
-    public List<Attachment> provable(Session session, String ref, int index, String lotId) {
+    public static List<Attachment> provable(Session session, String ref, int index, String lotId) {
         AttachmentRepository repository = new AttachmentRepository(session);
         return newestFirst(Stream.concat(repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
@@ -68,8 +60,8 @@ public class HeldFileReader implements FileFacts {
     }
 
     /** The certificates of these records that are here, and not only named. */
-    Set<String> held(Session session, List<StoredRecord> records) {
-        return files.findAll(session, records.stream().map(HeldFileReader::certificate).toList()).values().stream()
+    static Set<String> held(Session session, List<StoredRecord> records) {
+        return ProductFiles.findAll(session, records.stream().map(HeldFileReader::certificate).toList()).values().stream()
                 .filter(MediaFile::isOfParts)
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet());

@@ -1,5 +1,9 @@
 package com.jitrace.app.supply.dossier;
 
+import java.util.stream.Stream;
+import com.jitrace.app.sync.document.SealedStep;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
@@ -54,15 +58,15 @@ class DossierWriter {
 
     /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
     MakingDossiers.Outcome write(
-            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways) {
+            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways, List<Attachment> attachments) {
         return new OneCheckpoint(chain)
                 .prove(leaves)
-                .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways)))
+                .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways, attachments)))
                 .orElseGet(() -> new MakingDossiers.NotMade("dossier.not-yet"));
     }
 
     private MakingDossiers.Outcome pack(
-            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways) {
+            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways, List<Attachment> attachments) {
         OrganisationId self = who.organisation();
         List<String> texts = new ArrayList<>(
                 proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
@@ -71,7 +75,16 @@ class DossierWriter {
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
         List<Opening> records = databases.of(self, session -> records(session, items, hashes));
         records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
-        Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(self, texts);
+        List<CanonicalJson> opened = Stream.concat(
+                        attachments.stream().flatMap(one -> Stream.of(one.document(), one.details())),
+                        databases.read(self, session -> sealedSteps(session, hashes)).stream())
+                .toList();
+        opened.forEach(document -> texts.add(document.toString()));
+        Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(
+                self, texts, attachments.stream().collect(Collectors.toMap(Attachment::file, Attachment::name, (first, other) -> first)));
+        documents.ifPresent(all -> opened.stream()
+                .map(CanonicalJson::canonical)
+                .forEach(content -> all.put(Hash.over(content).hex(), ItemDossier.Document.of(content))));
         documents.ifPresent(all -> ways.forEach((hash, content) -> all.put(hash, ItemDossier.Document.of(content))));
         if (documents.isEmpty() || documents.get().size() > DOCUMENTS_MAX) {
             return new MakingDossiers.NotMade("dossier.too-large");
@@ -89,6 +102,13 @@ class DossierWriter {
         DossierFile zip = DossierFile.of(pack);
         log.record(who, SecurityEvent.Kind.EXPORT, name);
         return new MakingDossiers.Made(name, zip);
+    }
+
+    /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
+    private static List<CanonicalJson> sealedSteps(Session session, SortedSet<String> commitments) {
+        return SealedStep.read(session, commitments).stream()
+                .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
+                .toList();
     }
 
     /** Left out where the first validators suffice: the first release of chain.jar refuses a file that it does not know. */

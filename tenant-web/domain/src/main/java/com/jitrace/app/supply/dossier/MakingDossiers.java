@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.transport.ProvingWays;
 import com.jitrace.app.organisation.account.Allowed;
@@ -48,10 +50,12 @@ public class MakingDossiers {
     private final ToldEntries told;
     private final DossierWriter writer;
     private final ProvingWays ways;
+    private final AttachmentReader attachmentReader;
 
     @Inject
     MakingDossiers(
-            UnitOfWork unitOfWork, TracingParts tracing, ToldEntries told, DossierWriter writer, ProvingWays ways) {
+            UnitOfWork unitOfWork, TracingParts tracing, ToldEntries told, DossierWriter writer, ProvingWays ways, AttachmentReader attachmentReader) {
+        this.attachmentReader = attachmentReader;
         this.ways = ways;
         this.unitOfWork = unitOfWork;
         this.tracing = tracing;
@@ -85,9 +89,18 @@ public class MakingDossiers {
                 .map(some -> new Pieces.Stretch(some.ref(), some.span()))
                 .toList()));
         way.ifPresent(proof -> leaves.addAll(proof.leaves()));
+        List<Attachment> attachments = items.stream()
+                .flatMap(some -> attachmentReader.ofItems(some.ref(), some.span()).stream())
+                .map(AttachmentRow::attachment)
+                .distinct()
+                .toList();
+        if (attachments.stream().anyMatch(Attachment::isPending)) {
+            return new NotMade("dossier.not-yet");
+        }
+        attachments.forEach(one -> leaves.add(one.leafIndex()));
         if (way.isEmpty() || trace.get().more() || trace.get().deeper() || leaves.size() > ENTRIES_MAX) {
             return new NotMade("dossier.too-large");
         }
-        return writer.write(who, items, leaves, way.get().documents());
+        return writer.write(who, items, leaves, way.get().documents(), attachments);
     }
 }

@@ -69,9 +69,14 @@ class NamedDocuments {
         this.stored = stored;
     }
 
-    /** The documents by hash; empty when they are too large together. */
-    Optional<SortedMap<String, ItemDossier.Document>> of(OrganisationId self, Collection<String> texts) {
+    /**
+     * The documents by hash; empty when they are too large together.
+     *
+     * @param titles of files, by their hashes
+     */
+    Optional<SortedMap<String, ItemDossier.Document>> of(OrganisationId self, Collection<String> texts, Map<String, String> titles) {
         Found found = databases.of(self, session -> find(session, texts));
+        found.titles().putAll(titles);
         long bytes = found.documents().values().stream()
                         .mapToLong(ItemDossier.Document::bytes)
                         .sum()

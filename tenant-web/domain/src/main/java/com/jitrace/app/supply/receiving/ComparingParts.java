@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -29,13 +30,14 @@ public class ComparingParts {
      * @param picture its path on this site
      * @param values like "length 10.2 mm"
      */
-    public record PartOnRecord(String picture, String maker, String serial, String lot, List<String> values) {}
+    public record PartOnRecord(String picture, String maker, String serial, String lot, List<String> values, List<AttachmentReader.ItemFile> files) {}
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final Partners partners;
+    private final AttachmentReader attachmentReader;
 
     @Inject
     ComparingParts(
@@ -43,7 +45,8 @@ public class ComparingParts {
             Organisations organisations,
             CodeLookup codeLookup,
             Catalogue catalogue,
-            Partners partners) {
+            Partners partners, AttachmentReader attachmentReader) {
+        this.attachmentReader = attachmentReader;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
@@ -63,6 +66,7 @@ public class ComparingParts {
                     .orElse("");
             Optional<String> maker =
                     foreign.flatMap(label -> organisations.find(label.brand())).map(Organisation::name);
+            List<AttachmentReader.ItemFile> files = attachmentReader.held(item.ref(), item.index());
             return unitOfWork.readDatabaseOf(
                     self,
                     session -> new Parts(session)
@@ -78,8 +82,8 @@ public class ComparingParts {
                                             values(new Parts(session)
                                                     .read(stored)
                                                     .record()
-                                                    .measured())))
-                                    .orElse(new PartOnRecord(picture, maker.orElse(""), "", "", List.of())));
+                                                    .measured()), files))
+                                    .orElse(new PartOnRecord(picture, maker.orElse(""), "", "", List.of(), files)));
         });
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.document;
 
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,12 +29,14 @@ public class Commitments {
         return opening.commitment();
     }
 
-    /** The same for a caller that stores many openings at once. */
+    /** The same for a caller that stores many openings at once. A step with own values is committed as a {@link SealedStep}. */
     public Opening commitTo(CanonicalJson value) {
         byte[] salt = new byte[com.jitrace.chain.merkle.Opening.SALT_BYTES];
         random.nextBytes(salt);
-        String commitment = new com.jitrace.chain.merkle.Opening(salt, value.canonical())
-                .commitment()
+        String commitment = StepDocument.of(value)
+                .flatMap(step -> SealedStep.of(salt, step))
+                .map(sealed -> Hash.over(sealed.list().canonical()))
+                .orElseGet(() -> new com.jitrace.chain.merkle.Opening(salt, value.canonical()).commitment())
                 .hex();
         return new Opening(commitment, salt, value.toString(), clock.millis());
     }

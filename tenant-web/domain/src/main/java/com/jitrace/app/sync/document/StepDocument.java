@@ -22,7 +22,11 @@ public record StepDocument(String step, Map<String, String> values) {
 
     /** Empty for an opening of anything else. */
     public static Optional<StepDocument> of(Opening opening) {
-        CanonicalJson json = CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8));
+        return of(CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Empty for any other document. */
+    public static Optional<StepDocument> of(CanonicalJson json) {
         return json.get("values").orElse(null) instanceof CanonicalJson values
                 ? json.optionalText("step").map(step -> new StepDocument(step, StoredValues.read(values)))
                 : Optional.empty();

@@ -66,7 +66,7 @@ const WARNINGS = {
   destroyed: 'The item is recorded as destroyed.',
 };
 
-function printFacts({ brand, product, owner, reasons }, status) {
+function printFacts({ brand, product, owner, reasons, facts = [] }, status) {
   const isDoubt = reason => reason?.answer === 'DIFFERS' && /^(history|tag)\.|^status\.(lost|missing|expired)$/.test(reason.id);
   const warnings = [
     WARNINGS[status],
@@ -75,6 +75,7 @@ function printFacts({ brand, product, owner, reasons }, status) {
     Array.isArray(reasons) && reasons.some(isDoubt) && 'The server states a doubt that the chain cannot prove. Read the page of the item.',
   ];
   console.log(`issued by ${brand} for ${product.name}`.replace(/\p{Cc}/gu, ' '));
+  facts.forEach(({ name, value }) => console.log(`recorded: ${name} is ${value}`.replace(/\p{Cc}/gu, ' ')));
   warnings.filter(Boolean).forEach(warning => console.log('warning: ' + warning));
   console.log('not checked: The proof does not cover the lot, its dates, the certificate number, the headline, checks or marks.');
   console.log('No proof shows that this label is on the right item.');
@@ -101,7 +102,13 @@ async function atAddress(url, options, pinned) {
   if (await server.find('/static/chain.json')) return onSite(server, label, pinned);
   const answer = await server.json(url.pathname + '?format=json');
   const signers = await signersOf(await chainOf(server), pinned);
-  return printItem(signers, label.code, await provedAnswer(signers, answer, { ...label, now: Date.now() }));
+  const found = await provedAnswer(signers, answer, { ...label, now: Date.now() });
+  for (const { name, value, address } of (answer.facts ?? []).filter(fact => fact.address !== undefined)) {
+    demand(/^\/media\/\w+\/\d+\/\w+\.\w+$/.test(address), `facts: ${name} has no address on this server`);
+    const content = await server.read(address);
+    demand(createHash('sha256').update(content).digest('hex') === value, `facts: ${name} is not the file that was recorded`);
+  }
+  return printItem(signers, label.code, found);
 }
 
 async function inSavedFile(saved, options, pinned) {

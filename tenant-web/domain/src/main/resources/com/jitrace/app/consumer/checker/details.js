@@ -1,4 +1,5 @@
 /* What the checker and an exported site check beyond the steps of verifier.js: an answer's details, and passports. */
+import { checkFacts } from './facts.js';
 import { certified, chainId, hex, included, leafHash, opening, sha, successors, tidy, unb64, unhex, verify } from './verifier.js';
 
 const NOTE = /^[^\n]+\n[1-9]\d*\n\S{44}\n\n(— \S+ \S+\n)+$/;
@@ -91,6 +92,7 @@ const CLAIMS = {
   places: 'cities and days are those that were recorded',
   sheet: "the product's words are the brand's",
   shown: 'the verdict, sale and owner follow from the record',
+  facts: 'the values and files are those that were recorded for the item',
   block: 'the block is the last of the signed log',
   signed: 'enough validators signed the log',
   genesis: 'this is the expected chain',
@@ -122,6 +124,7 @@ export async function provedAnswer(signers, answer, label) {
   const { state, more = [], entries = [] } = answer.proof || {};
   for (const one of state ? [state, ...more, ...entries] : []) await signers.signed(one.checkpoint);
   const found = await verify(answer, { ...signers, code, gtin, now, state: answer.state }, signers.notes);
+  found.steps.push({ id: 'facts', result: await checkFacts({ hex, included, leafHash, sha, unb64 }, answer) });
   // buyers may erase their city and day
   const excused = step => step.result === 'none' && step.id === 'places' && !answer.sale?.city;
   const faults = found.steps.filter(step => step.result !== 'ok' && !excused(step));

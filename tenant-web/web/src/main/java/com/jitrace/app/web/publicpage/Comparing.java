@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,8 +23,13 @@ public final class Comparing {
         this.asked = asked;
     }
 
+    /** Those of the item itself come first. */
+    private List<ItemPage.Shown> pictures() {
+        return Stream.concat(page.itemPictures().stream(), page.pictures().stream()).toList();
+    }
+
     public int total() {
-        return page.isComparable() ? page.pictures().size() + page.signs().size() : 0;
+        return page.isComparable() ? pictures().size() + page.signs().size() : 0;
     }
 
     /** The present step, from 1; 0 when the comparison has not started. */
@@ -39,16 +45,16 @@ public final class Comparing {
 
     /** The picture of this step, if it has one. */
     public List<ItemPage.Shown> picture() {
-        return step() >= 1 && step() <= page.pictures().size()
-                ? List.of(page.pictures().get(step() - 1))
+        return step() >= 1 && step() <= pictures().size()
+                ? List.of(pictures().get(step() - 1))
                 : List.of();
     }
 
     /** What the consumer should look at in this step. */
     public String words() {
         return picture().isEmpty()
-                ? page.signs().get(step() - 1 - page.pictures().size())
-                : page.text().say("compare.picture");
+                ? page.signs().get(step() - 1 - pictures().size())
+                : page.text().say(step() <= page.itemPictures().size() ? "compare.item-picture" : "compare.picture");
     }
 
     public String start() {

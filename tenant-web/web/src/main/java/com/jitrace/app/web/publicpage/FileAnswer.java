@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.goods.media.Content;
 import com.jitrace.app.goods.media.MediaFile;
 import jakarta.servlet.http.HttpServletRequest;
@@ -16,8 +17,10 @@ final class FileAnswer {
 
     private final MediaFile file;
     private final Content content;
+    private final String cacheControl;
 
-    FileAnswer(MediaFile file, Content content) {
+    FileAnswer(MediaFile file, Content content, String cacheControl) {
+        this.cacheControl = cacheControl;
         this.file = file;
         this.content = content;
     }
@@ -26,7 +29,7 @@ final class FileAnswer {
         String tag = "\"" + file.hash() + "\"";
         response.setHeader("ETag", tag);
         response.setHeader("Accept-Ranges", "bytes");
-        response.setHeader("Cache-Control", MediaServlet.FOR_EVER);
+        response.setHeader("Cache-Control", cacheControl);
         if (header(request, "If-None-Match")
                 .filter(known -> isNamed(known, tag))
                 .isPresent()) {
@@ -36,7 +39,7 @@ final class FileAnswer {
         response.setContentType(file.kind().mediaType());
         response.setHeader(
                 "Content-Disposition",
-                (file.kind().isVideo() ? "inline" : "attachment") + "; filename=\"jitrace-"
+                (file.kind() == Kind.PDF ? "attachment" : "inline") + "; filename=\"jitrace-"
                         + file.hash().substring(0, NAME_CHARACTERS) + "."
                         + file.kind().ending() + "\"");
         boolean changed =

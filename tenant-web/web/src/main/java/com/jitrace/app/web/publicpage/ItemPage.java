@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PlaceWording;
@@ -213,6 +214,19 @@ public final class ItemPage {
         return new Shown(address + ".jpg", address + MediaServlet.SMALL + ".jpg", description);
     }
 
+    /** The step values and files that the brand shows. */
+    public List<PageFact> itemFacts() {
+        return verdict.packs().facts();
+    }
+
+    /** The pictures of this very item. */
+    public List<Shown> itemPictures() {
+        return itemFacts().stream()
+                .filter(PageFact::isPictureOfItem)
+                .flatMap(fact -> fact.file().stream().map(file -> new Shown(file.address(), file.address(), fact.label(text))))
+                .toList();
+    }
+
     /** Documents and videos; those in the page's language come first. */
     public List<Enclosed> files() {
         String ref = verdict.item().map(item -> item.ref()).orElse("");
@@ -235,7 +249,7 @@ public final class ItemPage {
     /** Whether the page offers a comparison; not for states in which the brand advises against the item. */
     public boolean isComparable() {
         return (PLACE_MATTERS.contains(verdict.state()) || verdict.state() == State.RETIRED)
-                && !(pictures().isEmpty() && signs().isEmpty());
+                && !(pictures().isEmpty() && signs().isEmpty() && itemPictures().isEmpty());
     }
 
     /** Whether the consumer's place can be compared with those of the item. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.pagefact.PageFileService;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.Picture;
 import com.jitrace.app.goods.media.Pictures;
@@ -19,7 +20,8 @@ import java.util.regex.Pattern;
 /**
  * Serves pictures, documents and videos of products: {@code /media/{ref}/{sha256}.jpg} (smaller version: {@code -640.jpg}), {@code .pdf}, {@code
  * .mp4}, {@code .webm}. The batch reference, with which every code begins, identifies the brand. Files are named by their hash and never change, so
- * clients can cache them for ever.
+ * clients can cache them for ever. Those that an item's page shows are at {@code /media/{ref}/{index}/{sha256}.jpg} or {@code .pdf}, until the brand
+ * stops showing them.
  */
 @WebServlet("/media/*")
 public class MediaServlet extends HttpServlet {
@@ -30,12 +32,16 @@ public class MediaServlet extends HttpServlet {
     private static final Pattern PATH =
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9a-f]{64})(?:(-640)?\\.(jpg)|\\.(pdf|mp4|webm))");
 
+    private static final Pattern OF_ITEM = Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
+
+    private final transient PageFileService pageFiles;
     private final transient BatchOwners batchOwners;
     private final transient Pictures pictures;
     private final transient ProductFiles files;
 
     @Inject
-    public MediaServlet(BatchOwners batchOwners, Pictures pictures, ProductFiles files) {
+    public MediaServlet(BatchOwners batchOwners, Pictures pictures, ProductFiles files, PageFileService pageFiles) {
+        this.pageFiles = pageFiles;
         this.batchOwners = batchOwners;
         this.pictures = pictures;
         this.files = files;
@@ -49,7 +55,7 @@ public class MediaServlet extends HttpServlet {
                 && (PICTURE.equals(path.group(4))
                         ? isPictureGiven(brand.get(), path, response)
                         : isFileGiven(brand.get(), path, request, response));
-        if (!given) {
+        if (!given && !isItemFileGiven(request, response)) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
         }
     }
@@ -60,13 +66,24 @@ public class MediaServlet extends HttpServlet {
         doGet(request, response);
     }
 
+    private boolean isItemFileGiven(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Matcher path = OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
+        Optional<OrganisationId> brand = path.matches() ? batchOwners.owner(path.group(1)) : Optional.empty();
+        Optional<MediaFile> file = brand.flatMap(owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
+                .filter(found -> found.kind().ending().equals(path.group(4)));
+        if (file.isPresent()) {
+            new FileAnswer(file.get(), files.content(brand.orElseThrow(), file.get()), "private, no-cache").give(request, response);
+        }
+        return file.isPresent();
+    }
+
     private boolean isFileGiven(
             OrganisationId brand, Matcher path, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Optional<MediaFile> file = files.published(brand, path.group(2))
                 .filter(found -> found.kind().ending().equals(path.group(5)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), files.content(brand, file.get())).give(request, response);
+            new FileAnswer(file.get(), files.content(brand, file.get()), FOR_EVER).give(request, response);
         }
         return file.isPresent();
     }

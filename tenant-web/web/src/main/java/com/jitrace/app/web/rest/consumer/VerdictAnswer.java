@@ -46,6 +46,9 @@ public record VerdictAnswer(
         @Schema(description = "What the brand's industry packs say; the state does not depend on it")
         Optional<List<FindingAnswer>> findings,
 
+        @Schema(description = "The step values and files that the brand shows; left out when there are none")
+        Optional<List<VerdictFact>> facts,
+
         @Schema(description = "The recorded events, oldest first")
         List<VerdictStep> journey,
 
@@ -96,6 +99,15 @@ public record VerdictAnswer(
     @Schema(description = "The item's production lot; days are like 2026-12-24")
     public record VerdictLot(
             String label, Optional<String> made, Optional<String> expires, Optional<String> bestBefore) {}
+
+    public record VerdictFact(
+            @Schema(description = "As in the brand's rules, like last.test.passed or file.picture") String name,
+            @Schema(description = "As it is stored; of a file, its SHA-256") String value,
+            @Schema(description = "The index of its step or note in the chain's log") long entry,
+            String label,
+            @Schema(description = "The value in words; of a file, its kind and size") String text,
+            @Schema(description = "Of a file: its path on this server, as long as the brand shows it") Optional<String> address,
+            Optional<String> mediaType) {}
 
     public record VerdictMedia(
             @Schema(description = "Its public address on this server")

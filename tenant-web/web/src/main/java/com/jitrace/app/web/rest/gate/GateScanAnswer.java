@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.text.Language;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
@@ -89,7 +90,10 @@ public record GateScanAnswer(
             String maker,
             String serial,
             String lot,
-            @Schema(description = "Like length 10.2 mm") List<String> values) {}
+            @Schema(description = "Like length 10.2 mm") List<String> values,
+            @Schema(description = "Those that are here for the part, its lot or its heat") List<GatePartFile> files) {}
+
+    public record GatePartFile(@Schema(description = "Its kind in words") String label, String sha256) {}
 
     public record WantedMeasurement(
             String name,
@@ -112,7 +116,7 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord) {
+    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
@@ -120,7 +124,7 @@ public record GateScanAnswer(
                 scan.decision().name(),
                 decided.product(),
                 onRecord.map(
-                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values())),
+                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values(), one.files().stream().map(file -> new GatePartFile(file.kind().in(language), file.file())).toList())),
                 Optional.empty(),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),

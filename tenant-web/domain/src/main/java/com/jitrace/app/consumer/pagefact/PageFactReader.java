@@ -1,0 +1,78 @@
+package com.jitrace.app.consumer.pagefact;
+
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import com.jitrace.app.goods.context.RecordedSteps;
+import com.jitrace.app.goods.media.ProductFiles;
+import java.util.Optional;
+import java.util.List;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.supply.attachment.HeldFileReader;
+import com.jitrace.app.supply.attachment.AttachmentSubject;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.FieldDefinition;
+
+/** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
+public record PageFactReader(Session session, OwnRules rules) {
+    /** Of one kind, the newest. */
+    static final int FILES_MAX = 6;
+
+    /** In the order of the rules' {@code page}. A brand that lists no such fact costs no statement. */
+    public List<PageFact> of(String ref, int index) {
+        List<Fact> listed = listed(rules).toList();
+        if (listed.isEmpty()) {
+            return List.of();
+        }
+        RecordedSteps steps = new RecordedSteps(session, ref, index);
+        List<Attachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
+                ? HeldFileReader.provable(session, ref, index, steps.lot())
+                : List.of();
+        String folder = "/media/" + ref + "/" + index + "/";
+        return listed.stream()
+                .flatMap(fact -> fact.scope() == Fact.Scope.FILE
+                        ? attachments.stream()
+                                .filter(one -> one.kind().equals(fact.key()))
+                                .limit(FILES_MAX)
+                                .flatMap(one -> attached(fact, one, folder).stream())
+                        : rules.file().step(fact.step()).flatMap(steps::last).flatMap(step -> ofStep(fact, step, folder)).stream())
+                .toList();
+    }
+
+    /** Whether consumers may know which of the brand's own steps this is. */
+    public static boolean showsStep(OwnRules rules, String name) {
+        return listed(rules).anyMatch(fact -> rules.description().qualified(fact.step()).equals(name));
+    }
+
+    private static Stream<Fact> listed(OwnRules rules) {
+        return rules.file().page().stream()
+                .flatMap(name -> rules.pack().facts().find(name).stream())
+                .filter(fact -> fact.scope() == Fact.Scope.FILE || fact.scope() == Fact.Scope.LAST);
+    }
+
+    private Optional<PageFact> attached(Fact fact, Attachment attachment, String folder) {
+        boolean isOfOneItem = attachment.subject() instanceof AttachmentSubject.Items items && items.first() == items.last();
+        return file(attachment.file(), folder, isOfOneItem)
+                .map(file -> new PageFact(
+                        rules, fact, attachment.file(), attachment.leafIndex(), List.of(attachment.document().toString()), Optional.of(file)));
+    }
+
+    private Optional<PageFact> ofStep(Fact fact, RecordedSteps.RecordedStep step, String folder) {
+        ItemEvent event = step.event();
+        boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
+        return step.values().flatMap(sealed -> sealed.value(rules.description().qualified(fact.key()))
+                .map(value -> new PageFact(
+                        rules,
+                        fact,
+                        value.text("value"),
+                        event.leafIndex(),
+                        List.of(sealed.list().toString(), value.toString()),
+                        isFile ? file(value.text("value"), folder, event.first() == event.last()) : Optional.empty()))
+                .filter(found -> found.file().isPresent() == isFile));
+    }
+
+    private Optional<PageFact.File> file(String hash, String folder, boolean isOfOneItem) {
+        return Optional.ofNullable(ProductFiles.findAll(session, List.of(hash)).get(hash))
+                .map(file -> new PageFact.File(file.kind(), file.bytes(), folder + hash + "." + file.kind().ending(), isOfOneItem));
+    }
+}

@@ -1,0 +1,31 @@
+package com.jitrace.app.consumer.pagefact;
+
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import com.jitrace.app.goods.media.MediaFile;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Gives anybody who knows its hash a file that an item's page shows now. The address has no code, so it is of no use for guessing one. */
+@ApplicationScoped
+public class PageFileService {
+    private final Databases databases;
+    private final EnabledPacks packs;
+
+    @Inject
+    PageFileService(Databases databases, EnabledPacks packs) {
+        this.databases = databases;
+        this.packs = packs;
+    }
+
+    public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
+        return databases.read(brand, session -> new PageFactReader(session, packs.of(session).own()).of(ref, index).stream()
+                .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
+                .findFirst()
+                .map(fact -> ProductFiles.findAll(session, List.of(hash)).get(hash)));
+    }
+}

@@ -1,0 +1,56 @@
+package com.jitrace.app.goods.context;
+
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.spi.packfile.StepDefinition;
+import com.jitrace.app.sync.readmodel.SharedJourneys;
+import java.util.Set;
+import org.hibernate.Session;
+import com.jitrace.app.sync.document.SealedStep;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import java.util.stream.Collectors;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.extension.OwnRules;
+
+/** The certified steps of one item with their values, in a session of its brand's database. */
+public final class RecordedSteps {
+    private static final String OWN = OwnRules.PACK + ".";
+
+    /** @param values empty for a step without own values */
+    public record RecordedStep(ItemEvent event, Optional<SealedStep> values) {}
+
+    private final SharedJourneys.SharedJourney journey;
+    private final Map<String, Opening> openings;
+
+    public RecordedSteps(Session session, String ref, int index) {
+        this.journey = new SharedJourneys(session).of(ref, List.of(new Run.Span(index, index)), Set.of()).getFirst();
+        this.openings = Opening.read(session, journey.events().stream().map(ItemEvent::doc).filter(doc -> !doc.isEmpty()).toList()).stream()
+                .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+    }
+
+    /** The id of the item's lot, or "". */
+    public String lot() {
+        return journey.run().state().lot();
+    }
+
+    /** What rules call {@code last}: the newest step of this kind, unless one that ends it has followed. */
+    public Optional<RecordedStep> last(StepDefinition step) {
+        for (ItemEvent event : journey.events().reversed()) {
+            Optional<Opening> opening = Optional.ofNullable(openings.get(event.doc()));
+            String name = opening.flatMap(StepDocument::of)
+                    .map(StepDocument::step)
+                    .filter(id -> id.startsWith(OWN))
+                    .map(id -> id.substring(OWN.length()))
+                    .orElse(PastSteps.name(event));
+            if (name.equals(step.id())) {
+                return Optional.of(new RecordedStep(event, opening.flatMap(SealedStep::of)));
+            } else if (step.endedBy().contains(name)) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+}

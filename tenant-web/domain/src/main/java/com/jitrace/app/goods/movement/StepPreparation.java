@@ -1,0 +1,74 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.goods.media.SharingFiles;
+import java.util.Set;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.HashMap;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.goods.lot.ContractLots;
+import com.jitrace.app.goods.selection.BrandShare;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.outcome.Refusal;
+
+/** Gives brands what checked steps refer to, before those are written: new lots and files. Call it outside transactions. */
+@ApplicationScoped
+class StepPreparation {
+    private final ContractLots contractLots;
+    private final EnabledPacks packs;
+    private final SharingFiles sharing;
+
+    @Inject
+    StepPreparation(ContractLots contractLots, EnabledPacks packs, SharingFiles sharing) {
+        this.contractLots = contractLots;
+        this.packs = packs;
+        this.sharing = sharing;
+    }
+
+    /** Present if a brand could not take a file. */
+    Optional<Refusal> handOverFiles(CheckedSteps checked) {
+        Map<OrganisationId, Set<String>> byBrand = new HashMap<>();
+        for (PlannedEntry entry : checked.entries()) {
+            OrganisationId brand = entry.share().party().tenant();
+            entry.event().document().flatMap(StepDocument::of).ifPresent(step -> step.values().forEach((name, value) -> {
+                if (Hash.isHex(value) && packs.of(brand).field(name).filter(PackField::isFile).isPresent()) {
+                    byBrand.computeIfAbsent(brand, first -> new HashSet<>()).add(value);
+                }
+            }));
+        }
+        return byBrand.entrySet().stream()
+                .flatMap(files -> sharing.handOver(checked.organisation(), files.getKey(), List.copyOf(files.getValue())).stream())
+                .findFirst()
+                .map(key -> new Refusal("", key));
+    }
+
+    /** The ids of the lots that a contract manufacturer names, by {@link Draft#lotKey}. */
+    Map<String, String> openLotsOfBrands(CheckedSteps checked) {
+        Map<String, String> ids = new HashMap<>();
+        Set<List<Object>> stated = new HashSet<>();
+        for (PlannedEntry entry : checked.entries()) {
+            BrandShare share = entry.share();
+            if (!share.own()
+                    && entry.action() instanceof Action.Release release
+                    && stated.add(List.of(share.products(), release))) {
+                release.lot()
+                        .ifPresent(label -> ids.put(
+                                Draft.lotKey(share.products(), label),
+                                contractLots.open(
+                                        share.party().tenant(),
+                                        share.products().iterator().next(),
+                                        label,
+                                        release.days())));
+            }
+        }
+        return ids;
+    }
+}

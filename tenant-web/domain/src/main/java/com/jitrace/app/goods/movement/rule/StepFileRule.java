@@ -1,0 +1,60 @@
+package com.jitrace.app.goods.movement.rule;
+
+import java.util.TreeMap;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import com.jitrace.app.goods.movement.MovementRule;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.app.extension.EnabledPacks;
+import java.util.ArrayList;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.chain.entry.Act;
+
+/** Refuses a step that names a file which its author has not uploaded. */
+@ApplicationScoped
+class StepFileRule implements MovementRule {
+    private final EnabledPacks packs;
+    private final ProductFiles files;
+
+    @Inject
+    StepFileRule(EnabledPacks packs, ProductFiles files) {
+        this.packs = packs;
+        this.files = files;
+    }
+
+    @Override
+    public boolean appliesTo(Movement.Procedure procedure, Act act) {
+        return procedure == Movement.Procedure.PLAIN;
+    }
+
+    @Override
+    public List<Refusal> refusals(OrganisationId self, Movement movement) {
+        List<Refusal> refusals = new ArrayList<>();
+        new TreeMap<>(movement.input().values()).forEach((name, value) -> fileField(movement, name)
+                .filter(field -> !value.isBlank() && !isUploaded(self, value.strip()))
+                .ifPresent(field -> refusals.add(
+                        new Refusal("", "packs.file-missing").withArguments(Translated.by(language -> field.label(language.locale()))))));
+        return refusals;
+    }
+
+    private Optional<PackField> fileField(Movement movement, String name) {
+        return movement.shares().stream()
+                .map(share -> share.party().tenant())
+                .distinct()
+                .flatMap(brand -> packs.of(brand).field(OwnRules.untagged(name, brand)).stream())
+                .filter(PackField::isFile)
+                .findFirst();
+    }
+
+    private boolean isUploaded(OrganisationId self, String hash) {
+        return Hash.isHex(hash) && files.find(self, hash).filter(file -> !file.kind().isVideo()).isPresent();
+    }
+}
