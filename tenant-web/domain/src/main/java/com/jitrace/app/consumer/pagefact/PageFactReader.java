@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.pagefact;
 
+import com.jitrace.app.supply.attachment.Attachment;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 import com.jitrace.app.goods.context.RecordedSteps;

@@ -1,5 +1,10 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.packfile.Fact;
+import java.util.Set;
+import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -30,9 +35,11 @@ class ContextFacts {
     private final Lots lots;
     private final ReadModel model;
     private final QueryCache cache;
+    private final FileFacts fileFacts;
 
     @Inject
-    ContextFacts(Catalogue catalogue, Lots lots, ReadModel model, QueryCache cache) {
+    ContextFacts(Catalogue catalogue, Lots lots, ReadModel model, QueryCache cache, FileFacts fileFacts) {
+        this.fileFacts = fileFacts;
         this.catalogue = catalogue;
         this.lots = lots;
         this.model = model;
@@ -68,6 +75,19 @@ class ContextFacts {
 
     Optional<ProductionLot> lot(Session session, String productId, String label) {
         return cache.get(session, LOT, List.of(productId, label), () -> lots.find(session, productId, label));
+    }
+
+    Set<String> markets(Session session, String party, long at) {
+        return model.authorisationsOf(session, party).stream()
+                .filter(authorisation -> authorisation.lasts(at))
+                .flatMap(authorisation -> authorisation.regions().stream())
+                .filter(region -> !region.equals("*"))
+                .map(region -> region.substring(0, 2))
+                .collect(Collectors.toSet());
+    }
+
+    FileFacts.OfItems files(Session session, OwnRules rules, String ref, Run.Span items) {
+        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(session, rules.file(), ref, items) : FileFacts.NONE;
     }
 
     List<RecallFlag> recalls(Session session) {

@@ -1,5 +1,11 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.extension.PackField;
+import java.util.HashMap;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.goods.movement.step.TableAct;
@@ -57,6 +63,33 @@ final class ValueColumns {
     private static boolean has(Stream<FieldSet> sets, String name) {
         return sets.flatMap(set -> set.fields().stream())
                 .anyMatch(field -> field.name().equals(name));
+    }
+
+    /** The steps with the hashes of their files in place of the names. A row that names no file of the archive gets a fault. */
+    static List<Step> withFiles(List<Step> steps, FileCheck check, List<PackDescription> packs, FileArchive archive) {
+        List<String> fields = packs.stream()
+                .flatMap(pack -> ofSteps(pack, MovementImporter.act(check.options())))
+                .flatMap(set -> set.fields().stream())
+                .filter(PackField::isFile)
+                .map(PackField::name)
+                .distinct()
+                .toList();
+        return fields.isEmpty() || !archive.wasSent()
+                ? steps
+                : steps.stream().map(step -> withFiles(step, fields, check, archive)).toList();
+    }
+
+    private static Step withFiles(Step step, List<String> fields, FileCheck check, FileArchive archive) {
+        Map<String, String> values = new HashMap<>(step.values());
+        for (String field : fields) {
+            if (values.containsKey(field)) {
+                switch (archive.find(values.get(field))) {
+                    case FileArchive.Found file -> values.put(field, file.hash());
+                    case FileArchive.Missing missing -> check.fault(new FieldFault(step.row(), field, missing.why()).withCode("FILE_MISSING"));
+                }
+            }
+        }
+        return new Step(step.row(), step.action(), step.goods(), step.where(), step.at(), values);
     }
 
     /** Without the empty cells. */

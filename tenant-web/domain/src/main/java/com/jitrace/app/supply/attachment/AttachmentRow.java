@@ -17,6 +17,14 @@ public record AttachmentRow(Attachment attachment, Translated kind, String autho
         return describe(attachment.subject(), lot);
     }
 
+    /** The key of the text for its state. */
+    public String stateKey() {
+        if (attachment.withdrawnAt() > 0) {
+            return "attachment.state.withdrawn";
+        }
+        return attachment.isPending() ? "attachment.state.pending" : "attachment.state.recorded";
+    }
+
     static Translated describe(AttachmentSubject subject, String lot) {
         return switch (subject) {
             case AttachmentSubject.Items items -> Translated.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.supply.attachment.Attachment;
 import java.util.stream.Stream;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.chain.merkle.Hash;

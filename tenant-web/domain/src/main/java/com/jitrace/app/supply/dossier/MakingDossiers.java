@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.supply.attachment.Attachment;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.selection.Pieces;

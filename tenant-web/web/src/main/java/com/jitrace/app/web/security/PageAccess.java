@@ -14,8 +14,6 @@ public final class PageAccess {
             Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
     private static final Set<Role> CHANNELS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR);
     private static final Set<Role> SUPPLIERS = Set.of(Role.SUPPLIER);
-    private static final Set<Role> PART_FILES =
-            Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR);
     private static final Set<Role> GATE = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK);
     private static final Set<Role> REPORTS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR);
     private static final Set<Role> TEAM =
@@ -60,6 +58,7 @@ public final class PageAccess {
             Map.entry("/console/serials.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER)),
             Map.entry("/console/routes.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/route.xhtml", Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)),
+            Map.entry("/console/attachments.xhtml", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER)),
             Map.entry("/console/lots.xhtml", BRAND),
             Map.entry("/console/pack.xhtml", GOODS),
             Map.entry("/console/tags.xhtml", BRAND),
@@ -101,7 +100,7 @@ public final class PageAccess {
                     "/console/printing.xhtml",
                     Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)),
             Map.entry("/console/parts.xhtml", BRAND),
-            Map.entry("/console/partfile", PART_FILES),
+            Map.entry("/console/partfile", TRACERS),
             Map.entry("/console/supplies.xhtml", SUPPLIERS),
             Map.entry("/console/partrecords.xhtml", SUPPLIERS),
             Map.entry("/console/jobs.xhtml", EVERYONE),

@@ -1,5 +1,10 @@
 package com.jitrace.app.web.console.form;
 
+import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.web.console.input.SentFile;
+import java.io.InputStream;
+import java.io.IOException;
+import java.util.HashMap;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,20 +21,63 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PackInputs {
     private final Shell shell;
+    private final TakingFiles takingFiles;
 
     @Inject
-    PackInputs(Shell shell) {
+    PackInputs(Shell shell, TakingFiles takingFiles) {
+        this.takingFiles = takingFiles;
         this.shell = shell;
     }
 
     /** The sent values by {@code pack.attribute}, with the empty ones. */
     public static Map<String, String> sent(String prefix) {
         String start = "pack-" + prefix + ":";
-        return FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap().entrySet().stream()
+        FacesContext context = FacesContext.getCurrentInstance();
+        Map<String, String> all = new HashMap<>(context.getExternalContext().getRequestParameterMap());
+        context.getAttributes().forEach((name, value) -> {
+            if (value instanceof TakingFiles.Taken file) {
+                all.put(name.toString(), file.hash());
+            }
+        });
+        return all.entrySet().stream()
                 .filter(one -> one.getKey().startsWith(start))
                 .collect(Collectors.toMap(
                         one -> one.getKey().substring(start.length()),
                         one -> one.getValue().strip()));
+    }
+
+    /** The target of a file field's upload. The file is stored at once, and its hash takes the place of the sent value. */
+    public final class FileInput {
+        private final String parameter;
+
+        FileInput(String parameter) {
+            this.parameter = parameter;
+        }
+
+        public @Nullable SentFile getSent() {
+            return null;
+        }
+
+        public void setSent(@Nullable SentFile sent) throws IOException {
+            if (sent == null) {
+                return;
+            }
+            FacesContext context = FacesContext.getCurrentInstance();
+            try (InputStream in = sent.getInputStream()) {
+                switch (takingFiles.takeDocument(in)) {
+                    case TakingFiles.Taken file -> context.getAttributes().put(parameter, file);
+                    case TakingFiles.NotTaken why -> {
+                        shell.refuse(shell.say(why.reason(), why.megabytesMax()));
+                        // the step must not be recorded without it
+                        context.renderResponse();
+                    }
+                }
+            }
+        }
+    }
+
+    public FileInput file(String prefix, String name) {
+        return new FileInput("pack-" + prefix + ":" + name);
     }
 
     public List<AttributeForm> forms(List<PackField> fields) {

@@ -11,8 +11,10 @@ import java.nio.file.StandardOpenOption;
 public final class SentFile {
     private final FileChannel content;
     private final long size;
+    private final String name;
 
-    SentFile(InputStream upload) throws IOException {
+    SentFile(InputStream upload, String name) throws IOException {
+        this.name = name;
         content = FileChannel.open(
                 Files.createTempFile("jitrace-upload", ""),
                 StandardOpenOption.READ,
@@ -24,6 +26,11 @@ public final class SentFile {
             content.close();
             throw e;
         }
+    }
+
+    /** As the browser sent it, or "". */
+    public String getName() {
+        return name;
     }
 
     public long getSize() {

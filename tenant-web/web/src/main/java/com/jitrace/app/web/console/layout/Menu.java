@@ -48,6 +48,7 @@ final class Menu {
     /** A brand's people get these tabs with the first use of their feature. */
     private static final Map<String, Feature> AFTER_FIRST_USE = Map.ofEntries(
             Map.entry("lots", Feature.LOTS),
+            Map.entry("attachments", Feature.ATTACHMENTS),
             Map.entry("passports", Feature.PASSPORTS),
             Map.entry("aftersales", Feature.AFTER_SALES),
             Map.entry("service", Feature.SERVICE_BOOK),
@@ -131,6 +132,7 @@ final class Menu {
                                 "box",
                                 "products",
                                 "lots",
+                                "attachments",
                                 "passports",
                                 "aftersales",
                                 "service",
@@ -187,7 +189,7 @@ final class Menu {
             case SUPPLIER ->
                 List.of(
                         TODAY,
-                        new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
+                        new Section("parts", "part", "supplies", "partrecords", "attachments", "assemble", "trace", "brands"),
                         new Section(
                                 "deliveries", "truck", "deliveries", "despatches", "transports", "sites", "printing"),
                         new Section("notices", "bell", "quality", "questions"));

@@ -124,7 +124,7 @@ public class MediaResource {
     }
 
     private static int status(String reason) {
-        if (reason.equals(Fault.UNKNOWN.key())) {
+        if (reason.equals(Fault.UNKNOWN.key()) || reason.equals(TakingFiles.NO_DOCUMENT)) {
             return UNSUPPORTED;
         } else if (reason.equals(Fault.TOO_LARGE.key())) {
             return TOO_LARGE;

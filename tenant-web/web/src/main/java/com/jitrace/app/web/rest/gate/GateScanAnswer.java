@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.gate;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.PartUnit;
@@ -93,7 +96,11 @@ public record GateScanAnswer(
             @Schema(description = "Like length 10.2 mm") List<String> values,
             @Schema(description = "Those that are here for the part, its lot or its heat") List<GatePartFile> files) {}
 
-    public record GatePartFile(@Schema(description = "Its kind in words") String label, String sha256) {}
+    public record GatePartFile(@Schema(description = "Its kind in words, by the languages en and zh-CN") Map<String, String> label, String sha256) {
+        static GatePartFile of(AttachmentReader.ItemFile file) {
+            return new GatePartFile(Language.CONSOLE.stream().collect(Collectors.toMap(Language::tag, file.kind()::in)), file.file());
+        }
+    }
 
     public record WantedMeasurement(
             String name,
@@ -116,7 +123,7 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
+    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
@@ -124,7 +131,7 @@ public record GateScanAnswer(
                 scan.decision().name(),
                 decided.product(),
                 onRecord.map(
-                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values(), one.files().stream().map(file -> new GatePartFile(file.kind().in(language), file.file())).toList())),
+                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values(), one.files().stream().map(GatePartFile::of).toList())),
                 Optional.empty(),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),

@@ -14,6 +14,7 @@ final class Probes {
     record Probe(String method, String row, String path, String type, String body, Kind kind) {}
 
     private static final String CASES = "numbered from 1 in each brand's own database: see CasesIT";
+    private static final String ATTACHMENTS = "files on goods: see AttachmentsIT";
     private static final String SITES = "sites and their staff: see SitesIT";
     private static final String PRINTING = "label designs and print orders: see PrintOrdersIT";
     private static final String LINE = "a line takes only the brand's own codes: see PackingLineIT";
@@ -154,6 +155,11 @@ final class Probes {
             Map.entry("/api/v1/pictures", "takes a picture in"),
             Map.entry("/api/v1/media", "takes a file in"),
             Map.entry("/api/v1/partfiles", "takes a file in"),
+            Map.entry("/api/v1/archives", "takes a file in"),
+            Map.entry("/api/v1/attachments", ATTACHMENTS),
+            Map.entry("/api/v1/attachments/imports", ATTACHMENTS),
+            Map.entry("/api/v1/attachments/{id}", ATTACHMENTS),
+            Map.entry("/api/v1/dry-runs/attachments", ATTACHMENTS),
             Map.entry("/api/v1/imports", "its codes are judged row by row: see the probes of movements"),
             Map.entry("/api/v1/notices/seen", "numbered in each organisation's own database"),
             Map.entry("/api/v1/corrections", "names a submission by its number"),

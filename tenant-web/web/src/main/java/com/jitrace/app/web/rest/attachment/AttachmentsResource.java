@@ -1,0 +1,147 @@
+package com.jitrace.app.web.rest.attachment;
+
+import java.util.stream.Stream;
+import com.jitrace.app.web.rest.Slice;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import jakarta.ws.rs.core.Response;
+import com.jitrace.app.web.rest.Requests;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.ws.rs.POST;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.rest.ListAnswer;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.web.rest.IgnoredColumns;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.Consumes;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import jakarta.ws.rs.BeanParam;
+import com.jitrace.app.supply.attachment.AttachmentService;
+import com.jitrace.app.supply.attachment.AttachmentRequest;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
+import com.jitrace.app.supply.attachment.AttachmentAccess;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import com.jitrace.app.organisation.account.Allowed;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.DefaultValue;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** Files on items, lots and heats. */
+@Path("attachments")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+public class AttachmentsResource {
+    private static final int ROWS_MAX = 500;
+
+    @Schema(description = "Name codes, a heat or a lot")
+    public record AttachmentBody(
+            @Schema(description = "From /attachments/kinds") String kind,
+            @Schema(description = "From POST /partfiles") String sha256,
+            @Schema(description = "Of the file") Optional<String> name,
+            @Schema(description = "Up to 1,000") Optional<List<String>> codes,
+            @Schema(description = "The lot in the supplier's records of parts") Optional<String> heat,
+            @Schema(description = "For the brand: the party or name of the heat's maker") Optional<String> supplier,
+            Optional<String> lot,
+            @Schema(description = "If several products have a lot with this label") Optional<String> gtin,
+            @Schema(description = AttachmentParameters.PARTY) Optional<String> party) {}
+
+    public record AttachmentKindAnswer(
+            String id, String label, String brand, @Schema(description = "The organisation's own party for this brand") String party) {}
+
+    @Inject
+    private AttachmentService attachmentService;
+
+    @Inject
+    private AttachmentReader attachmentReader;
+
+    @Inject
+    private AttachmentAccess access;
+
+    @Inject
+    private ImportingAtOnce importing;
+
+    @GET
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
+    @Operation(
+            operationId = "listAttachments",
+            summary = "List attached files",
+            description = "Newest first, with the withdrawn ones. A supplier gets those that it attached.")
+    @APIResponseSchema(value = AttachmentAnswer[].class, responseCode = "200")
+    public Response list(
+            @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentParameters.PARTY) String party, @BeanParam Slice slice) {
+        return slice.list(ROWS_MAX, offset -> attachmentReader.page(party, ListQuery.skipping(offset).upTo(ROWS_MAX)).rows(), AttachmentAnswer::of);
+    }
+
+    @GET
+    @Path("kinds")
+    @Operation(operationId = "listAttachmentKinds", summary = "List the kinds of files that brands take")
+    public List<AttachmentKindAnswer> kinds() {
+        return access.scopes().stream()
+                .flatMap(scope -> scope.kinds().open().stream()
+                        .map(id -> new AttachmentKindAnswer(id, scope.kinds().label(id).english(), scope.brandName(), scope.party().id())))
+                .toList();
+    }
+
+    @POST
+    @Consumes("application/json")
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "attachFile", summary = "Attach a file to items, a lot or a heat", description = "A repetition adds nothing.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response attach(AttachmentBody body) {
+        if (Stream.of(body.codes(), body.heat(), body.lot()).filter(Optional::isPresent).count() > 1) {
+            return ListAnswer.of(ListOutcome.NotStored.of("codes", "attachment.no-subject"));
+        }
+        return ListAnswer.of(attachmentService.attach(
+                body.party().orElse(""),
+                new AttachmentRequest(
+                        0,
+                        body.kind(),
+                        body.sha256(),
+                        body.name().orElse(""),
+                        body.codes().orElse(List.of()),
+                        body.gtin().orElse(""),
+                        body.lot().orElse(""),
+                        body.heat().orElse(""),
+                        body.supplier().orElse(""))));
+    }
+
+    @POST
+    @Path("imports")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(
+            operationId = "importAttachments",
+            summary = "Attach the files that a sheet names",
+            description = "The columns are file, kind, code, heat, supplier, lot and gtin.")
+    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    public Response take(
+            @BeanParam AttachmentParameters said, @BeanParam ArchiveParameter archive, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return ListAnswer.of(importing.take(ignored.in(AttachmentImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
+    }
+
+    @DELETE
+    @Path("{id}")
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    @NeedsScope(Scope.CAPTURE)
+    @Operation(operationId = "withdrawAttachment", summary = "Withdraw an attached file")
+    public void withdraw(@PathParam("id") String id) {
+        if (!attachmentService.withdraw(id)) {
+            throw Requests.notFound();
+        }
+    }
+}
