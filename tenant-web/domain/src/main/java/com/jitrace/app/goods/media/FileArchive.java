@@ -23,7 +23,12 @@ public final class FileArchive {
     /** @param name without its folders; "" if the cell has the hash */
     public record Found(String hash, String name) implements Lookup {}
 
-    public record Missing(Sentence why) implements Lookup {}
+    /** @param code for programs */
+    public record Missing(Sentence why, String code) implements Lookup {
+        Missing(Sentence why) {
+            this(why, why.key());
+        }
+    }
 
     private final boolean wasSent;
     private final Map<String, Set<ArchiveEntry>> byName = new HashMap<>();
@@ -75,7 +80,7 @@ public final class FileArchive {
         }
         ArchiveEntry entry = entries.iterator().next();
         return entry.refusal()
-                .<Lookup>map(why -> new Missing(Sentence.ofPack(Translated.by(language -> cell + ": " + why.in(language)))))
+                .<Lookup>map(why -> new Missing(Sentence.ofPack(Translated.by(language -> cell + ": " + why.in(language))), "archive.refused"))
                 .orElseGet(() -> new Found(entry.hash(), withoutFolders(cell.strip())));
     }
 

@@ -92,7 +92,7 @@ public class AttachmentImporter implements Importer {
             }
             switch (archive.find(row.text("file"))) {
                 case FileArchive.Found file -> requests.add(request(row, file, check.options().text(FILE_KIND)));
-                case FileArchive.Missing missing -> check.fault(new FieldFault(row.line(), "file", missing.why()));
+                case FileArchive.Missing missing -> check.fault(new FieldFault(row.line(), "file", missing.why()).withCode(missing.code()));
             }
         }
         AttachmentPlan plan = planner.plan(scope, requests);

@@ -75,7 +75,7 @@ final class ReleasedCheckers {
         return answer.object().getString("state");
     }
 
-    private static boolean hasNode() {
+    static boolean hasNode() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "node")));
     }

@@ -1,5 +1,14 @@
 package com.jitrace.app.web.testing;
 
+import java.util.TreeMap;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.ZipOutputStream;
+import java.util.zip.ZipEntry;
+import java.nio.charset.Charset;
+import javax.imageio.ImageIO;
+import java.awt.image.BufferedImage;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
@@ -25,6 +34,43 @@ public final class SampleFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A PNG in one colour. */
+    public static byte[] picture(int rgb) {
+        BufferedImage image = new BufferedImage(40, 30, BufferedImage.TYPE_INT_RGB);
+        IntStream.range(0, 40 * 30).forEach(at -> image.setRGB(at % 40, at / 40, rgb));
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        try {
+            ImageIO.write(image, "png", png);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return png.toByteArray();
+    }
+
+    /** A ZIP file with its names in this encoding. */
+    public static byte[] zip(Charset names, Map<String, byte[]> files) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, names)) {
+            for (Map.Entry<String, byte[]> file : new TreeMap<>(files).entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Uploads a document or picture, and returns the hash of the stored file. */
+    public static String upload(ApiClient sender, byte[] file) {
+        return sender.upload("partfiles", "application/octet-stream", file).expect(201).object().getString("sha256");
+    }
+
+    /** Uploads a ZIP file of these, and returns its id. */
+    public static String archive(ApiClient sender, Map<String, byte[]> files) {
+        return sender.upload("archives", "application/zip", zip(StandardCharsets.UTF_8, files)).expect(201).object().getString("id");
     }
 
     /** An MP4 with the right boxes and this many random bytes in place of pictures. */

@@ -1,5 +1,11 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.pagefact.PageFact;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.FileKind;
+import com.jitrace.app.goods.media.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
@@ -124,7 +130,7 @@ class DescribedAnswersTest {
                                 "food",
                                 Finding.Severity.WARN,
                                 "food.warm",
-                                new Translated("Kept too warm.", "温度过高。")))));
+                                new Translated("Kept too warm.", "温度过高。"))), List.of(picture())));
     }
 
     private static Verdict.Step step(long leaf, String act) {
@@ -133,5 +139,12 @@ class DescribedAnswersTest {
                 .naming("key")
                 .at(new ItemEvent.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
         return new Verdict.Step(event, "Hamburg", true, LocalDate.EPOCH);
+    }
+
+    private static PageFact picture() {
+        OwnRules rules = new OwnRules(1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
+        String hash = "a".repeat(64);
+        PageFact.File file = new PageFact.File(Kind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
+        return new PageFact(rules, rules.pack().facts().find("file.picture").orElseThrow(), hash, 6, List.of("{}"), Optional.of(file));
     }
 }

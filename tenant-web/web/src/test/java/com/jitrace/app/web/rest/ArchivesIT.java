@@ -1,0 +1,82 @@
+package com.jitrace.app.web.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.testing.TestApplication;
+import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.Reply;
+import java.util.Map;
+import java.util.stream.IntStream;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.app.goods.media.FileArchive;
+import java.util.stream.Collectors;
+import com.jitrace.app.organisation.account.Role;
+import java.nio.charset.Charset;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** ZIP files as the systems of suppliers write them. */
+class ArchivesIT {
+    private static final TestBrand BRAND = TestBrand.shared();
+    private static final byte[] PDF = SampleFiles.document("archived");
+
+    private static Reply upload(byte[] zip) {
+        return BRAND.user.upload("archives", "application/zip", zip);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UTF-8  | 证书/炉号4711.pdf   | 炉号4711.pdf
+            GBK    | 证书/炉号4711.pdf   | 证书\\炉号4711
+            GBK    | 證書（鑄件）.pdf     | 證書(鑄件).pdf
+            Big5   | 材質證明.pdf         | 材質證明.pdf
+            IBM850 | Prüfzeugnis Öl.PDF  | prüfzeugnis öl.pdf
+            IBM437 | Zeugnisse\\Maß.pdf  | D:\\Q\\Zeugnisse\\Maß.pdf
+            UTF-8  | Pru\u0308fung.pdf   | Prüfung.pdf
+            """)
+    void aCellFindsItsFile(String encoding, String name, String cell) {
+        byte[] zip = SampleFiles.zip(Charset.forName(encoding), Map.of(name, PDF, "other.pdf", SampleFiles.document("other")));
+        String id = upload(zip).expect(201).object().getString("id");
+
+        FileArchive.Lookup found = BRAND.organisation.as(
+                Role.BRAND_USER, () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id).find(cell));
+
+        assertThat(found).isInstanceOfSatisfying(FileArchive.Found.class, file -> assertThat(file.hash()).isEqualTo(Hash.over(PDF).hex()));
+    }
+
+    @Test
+    void eachFileIsStoredOrRefusedByItselfAndThoseOfSystemsAreLeftOut() {
+        Map<String, byte[]> files = Map.of(
+                "证书.pdf", PDF,
+                "a.png", SampleFiles.picture(1),
+                "b.mp4", SampleFiles.video(100),
+                "c.pdf", new byte[11 << 20],
+                "folder/", new byte[0],
+                "__MACOSX/._a.png", new byte[9],
+                "folder/Thumbs.db", new byte[9]);
+
+        assertThat(upload(SampleFiles.zip(Charset.forName("GBK"), files)).expect(201).rows("files"))
+                .map(file -> file.getString("name") + " " + file.getString("refusal", "stored").split("[.]", -1)[0])
+                .containsExactly("a.png stored", "b.mp4 Only PDF documents and pictures are taken here", "c.pdf This file is larger than 10 MB", "证书.pdf stored");
+    }
+
+    @Test
+    void aZipFileBeyondItsLimitsOrDamagedIsRefusedAsAWhole() {
+        byte[] large = new byte[10 << 20];
+        byte[] damaged = SampleFiles.zip(StandardCharsets.UTF_8, Map.of("a.pdf", PDF));
+        damaged[60] ^= 1;
+
+        assertThat(upload(zipOf(501, new byte[1])).faults()).containsExactly("archive.too-large");
+        assertThat(upload(zipOf(21, large)).faults()).containsExactly("archive.too-large");
+        assertThat(upload(damaged).faults()).containsExactly("archive.unreadable");
+        assertThat(upload(PDF).faults()).containsExactly("archive.unreadable");
+        assertThat(upload(SampleFiles.zip(StandardCharsets.UTF_8, Map.of(".DS_Store", PDF))).faults()).containsExactly("archive.empty");
+    }
+
+    private static byte[] zipOf(int files, byte[] each) {
+        return SampleFiles.zip(StandardCharsets.UTF_8, IntStream.range(0, files).boxed().collect(Collectors.toMap(number -> number + ".pdf", number -> each)));
+    }
+}
