@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.TableKind;

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.util.function.UnaryOperator;
 import com.jitrace.app.text.Translated;
@@ -61,28 +62,31 @@ public class AttachmentReader {
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private static List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
+    private List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
         if (!scope.isOwn() && SubjectQueries.madeBy(session, scope.party().id(), ref, List.of(items)).isEmpty()) {
             return List.of();
         }
-        return HeldFileReader.attachments(session, ref, items).stream()
+        return HeldFileReader.attachments(session, ref, items, HeldFileReader.records(session, ref, items), subjects.lotsOf(session, ref, items)).stream()
                 .filter(one -> scope.isOwn() || one.author().equals(scope.party().id()))
                 .toList();
     }
 
     /** What the own brand holds for one of its items: the certificate of its record, and its attachments. */
     public List<ItemFile> held(String ref, int index) {
-        Run.Span item = new Run.Span(index, index);
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> Stream.concat(
-                                HeldFileReader.held(session, HeldFileReader.records(session, ref, item)).stream()
-                                        .map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
-                                HeldFileReader.attachments(session, ref, item).stream()
-                                        .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
-                        .distinct()
-                        .toList()))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> held(session, scope, ref, new Run.Span(index, index))))
                 .orElse(List.of());
+    }
+
+    private List<ItemFile> held(Session session, AttachmentScope scope, String ref, Run.Span item) {
+        List<StoredRecord> records = HeldFileReader.records(session, ref, item);
+        return Stream.concat(
+                        HeldFileReader.held(session, records).stream().map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
+                        HeldFileReader.attachments(session, ref, item, records, subjects.lotsOf(session, ref, item)).stream()
+                                .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
+                .distinct()
+                .toList();
     }
 
     /** The names of those whose heats the own brand can attach files to, by their parties. */

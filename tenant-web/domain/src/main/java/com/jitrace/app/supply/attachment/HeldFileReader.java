@@ -22,22 +22,15 @@ import com.jitrace.app.supply.part.Parts;
 public class HeldFileReader implements FileFacts {
     @Override
     public OfItems of(Session session, PackFile rules, String ref, Run.Span items) {
-        return read(session, new AttachmentKinds(rules.files()), ref, items);
-    }
-
-    private static HeldFiles read(Session session, AttachmentKinds kinds, String ref, Run.Span items) {
         List<StoredRecord> records = records(session, ref, items);
         Set<String> held = held(session, records);
-        return new HeldFiles(new AttachmentRepository(session), kinds, ref, items, records, record -> held.contains(certificate(record)));
+        return new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(rules.files()), ref, items, records, record -> held.contains(certificate(record)));
     }
 
-    /** Those on any of these items, their lots or their heats, newest first. */
-    static List<Attachment> attachments(Session session, String ref, Run.Span items) {
-        HeldFiles all = read(session, new AttachmentKinds(List.of()), ref, items);
-        Stream<Attachment> ofLots = RunTable.READ_MODEL.read(session, ref, List.of(items)).stream()
-                .filter(run -> run.span().and(items).isPresent())
-                .flatMap(run -> all.ofLot(run.state().lot()).stream());
-        return newestFirst(Stream.concat(all.attachments(items).stream(), ofLots));
+    /** Those on any of these items, their heats or these lots, newest first. */
+    static List<Attachment> attachments(Session session, String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
+        HeldFiles all = new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(List.of()), ref, items, records, record -> false);
+        return newestFirst(Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.stream.Collectors;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import java.util.Set;
 import org.hibernate.Session;
@@ -55,6 +56,11 @@ class SubjectQueries {
                 .filter(journey -> journey.events().stream().anyMatch(event -> MAKING.contains(event.act()) && event.author().equals(party)))
                 .forEach(journey -> made.set(journey.run().first(), journey.run().last() + 1));
         return made;
+    }
+
+    /** The ids of these items' lots. */
+    Set<String> lotsOf(Session session, String ref, Run.Span items) {
+        return model.runs(session, ref, items.first(), items.last()).stream().map(run -> run.state().lot()).collect(Collectors.toSet());
     }
 
     List<ProductionLot> lots(Session session, String label) {

@@ -96,7 +96,10 @@ public class RulePartForm {
                     all.put("ended-by", step.endedBy());
                 });
             default ->
-                edited.fileKind(id).ifPresent(kind -> putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all));
+                edited.fileKind(id).ifPresent(kind -> {
+ putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all);
+ all.put("certificate", tick(kind.certificate()));
+});
         }
         return all;
     }
@@ -158,6 +161,11 @@ public class RulePartForm {
                 .toList();
     }
 
+    /** Of the step that the address names. */
+    public boolean hasLimits() {
+        return page.file().step(here.text("id")).filter(StepDefinition::hasLimits).isPresent();
+    }
+
     public List<Option> endingSteps() {
         return Stream.of(ENDING_STEPS.stream(), page.steps().stream().map(StepDefinition::id), values("ended-by").stream())
                 .flatMap(names -> names)
@@ -201,7 +209,7 @@ public class RulePartForm {
         return messages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
-                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"))));
+                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"), isTicked("certificate"))));
     }
 
     public @Nullable String importFile() throws IOException {
