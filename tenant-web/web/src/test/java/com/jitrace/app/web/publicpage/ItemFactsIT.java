@@ -189,7 +189,7 @@ class ItemFactsIT {
         JsonObject answer = tins.verdict(0);
         JsonObject fact = Reply.rows(answer, "facts").get(3);
         String note = Reply.rows(answer.getJsonObject("proof"), "entries").stream()
-                .filter(entry -> entry.get("index").equals(fact.get("entry")))
+                .filter(entry -> entry.getInt("index") == fact.getInt("entry"))
                 .findFirst()
                 .orElseThrow()
                 .getString("leaf");
@@ -211,7 +211,7 @@ class ItemFactsIT {
         JsonObject fact = Reply.rows(other, "facts").get(index);
         JsonObject theirs = other.getJsonObject("proof");
         JsonArrayBuilder entries = Json.createArrayBuilder(answer.getJsonObject("proof").getJsonArray("entries"));
-        Reply.rows(theirs, "entries").stream().filter(entry -> entry.get("index").equals(fact.get("entry"))).forEach(entries::add);
+        Reply.rows(theirs, "entries").stream().filter(entry -> entry.getInt("index") == fact.getInt("entry")).forEach(entries::add);
         return Json.createObjectBuilder(answer)
                 .add("facts", Json.createArrayBuilder().add(fact))
                 .add(
