@@ -72,6 +72,9 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
 
     /** The same, after the field's label. */
     public Translated fault(Problem problem) {
+        if (isFile()) {
+            return Translated.of("packs.file-missing", Translated.by(language -> label(language.locale())));
+        }
         return Translated.by(language -> label(language.locale()) + ": " + advice(problem, language.locale()));
     }
 

@@ -146,7 +146,7 @@ class ItemFactsIT {
 
     @Test
     void theCheckersProveTheFactsAlsoOfAStepForACase() throws Exception {
-        String unit = BRAND.user.record("units", tins.items(0, 1)).getString("unit");
+        String unit = BRAND.user.record("packings", tins.items(0, 1)).getString("unit");
         BRAND.user.record("shipments", Body.of("unit", unit).and("to", BRAND.partner().party).and("attributes", Body.of("x.lorry", "A-7")));
 
         assertThat(FactCheckers.run(tins.verdict(0)))

@@ -18,7 +18,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.chain.entry.Act;
 
-/** Refuses a step that names a file which its author has not uploaded. */
+/** Refuses a step that names a file which its author has not uploaded. A value that is no hash is refused by its field. */
 @ApplicationScoped
 class StepFileRule implements MovementRule {
     private final EnabledPacks packs;
@@ -30,6 +30,12 @@ class StepFileRule implements MovementRule {
         this.files = files;
     }
 
+    /** Only this stage is told the values. */
+    @Override
+    public Stage stage() {
+        return Stage.PACKS;
+    }
+
     @Override
     public boolean appliesTo(Movement.Procedure procedure, Act act) {
         return procedure == Movement.Procedure.PLAIN;
@@ -39,7 +45,7 @@ class StepFileRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         List<Refusal> refusals = new ArrayList<>();
         new TreeMap<>(movement.input().values()).forEach((name, value) -> fileField(movement, name)
-                .filter(field -> !value.isBlank() && !isUploaded(self, value.strip()))
+                .filter(field -> Hash.isHex(value.strip()) && !isUploaded(self, value.strip()))
                 .ifPresent(field -> refusals.add(
                         new Refusal("", "packs.file-missing").withArguments(Translated.by(language -> field.label(language.locale()))))));
         return refusals;
@@ -55,6 +61,6 @@ class StepFileRule implements MovementRule {
     }
 
     private boolean isUploaded(OrganisationId self, String hash) {
-        return Hash.isHex(hash) && files.find(self, hash).filter(file -> !file.kind().isVideo()).isPresent();
+        return files.find(self, hash).filter(file -> !file.kind().isVideo()).isPresent();
     }
 }

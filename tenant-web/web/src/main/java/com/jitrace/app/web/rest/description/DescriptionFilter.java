@@ -43,6 +43,7 @@ public final class DescriptionFilter implements OASFilter {
             Map.entry("transport", "Transports"),
             Map.entry("dryrun", "Dry runs of files"),
             Map.entry("alert", "Alerts"),
+            Map.entry("attachment", "Files"),
             Map.entry("industry", "Industry packs"),
             Map.entry("insight", "Numbers and search"),
             Map.entry("part", "Parts"),

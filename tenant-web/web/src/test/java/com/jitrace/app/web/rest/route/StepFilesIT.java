@@ -30,7 +30,7 @@ class StepFilesIT {
     private static final TestBrand BRAND = TestBrand.fresh("Tea");
     private static final TestPartner LAB = BRAND.newPartner("Lab");
 
-    private final Batch tins = BRAND.released(BRAND.product("Tin"), 2);
+    private final Batch tins = BRAND.released(BRAND.product("Tin"), 3);
     private final byte[] report = SampleFiles.document(tins.ref());
     private final String hash = Hash.over(report).hex();
 
@@ -89,15 +89,17 @@ class StepFilesIT {
 
     @Test
     void anImportNamesItInAZipFile() throws IOException {
-        String sheet = "code,step,x.report\n" + tins.code(0) + ",x.tasting,report.pdf\n" + tins.code(1) + ",x.tasting,other.pdf\n";
-        assertThat(LAB.distributor.csv("imports?act=step", sheet).expect(201).rows("faults")).hasSize(2).allMatch(fault -> fault.toString().contains("ZIP file"));
+        String sheet = "code,step,x.report\n" + tins.code(0) + ",x.tasting,report.pdf\n" + tins.code(1) + ",x.tasting,second.pdf\n" + tins.code(2) + ",x.tasting,other.pdf\n";
+        assertThat(LAB.distributor.csv("imports?act=step", sheet).expect(201).rows("faults")).hasSize(3).allMatch(fault -> fault.toString().contains("ZIP file"));
 
-        String archive = SampleFiles.archive(LAB.distributor, Map.of("report.pdf", report));
+        byte[] second = SampleFiles.document("second");
+        String archive = SampleFiles.archive(LAB.distributor, Map.of("report.pdf", report, "second.pdf", second));
         JsonObject run = LAB.distributor.csv("imports?act=step&archive=" + archive, sheet).expect(201).object();
         assertThat(Reply.rows(run, "faults")).singleElement().asString().contains("The ZIP file has no “other.pdf”");
         LAB.distributor.post("imports/" + run.getString("id") + "/commits", Body.of("leaveOut", true)).expect(202);
 
         assertBrandHasTheReport();
+        assertThat(Dossiers.checked(BRAND.user, tins.code(1))).containsEntry(Hash.over(second).hex(), second);
     }
 
     @Test
