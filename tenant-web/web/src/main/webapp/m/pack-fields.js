@@ -1,8 +1,9 @@
 /* The fields that industry packs add to a step. The server has put them into words. */
 import { h } from './ui.js';
 
-function control({ name, type, required, choices }) {
+function control({ name, type, required, choices, file }) {
   const attributes = { name, required, 'data-testid': 'attribute-' + name };
+  if (file) return h('input', { ...attributes, type: 'file', accept: 'application/pdf,image/jpeg,image/png,image/webp' });
   return choices.length
     ? h(
         'select',
@@ -26,4 +27,12 @@ export const packFields = step =>
 
 /** @param data the FormData */
 export const packValues = (step, data) =>
-  step && Object.fromEntries(step.fields.map(({ name }) => [name, data.get(name)]).filter(([, value]) => value));
+  step && Object.fromEntries(step.fields.filter(({ file }) => !file).map(({ name }) => [name, data.get(name)]).filter(([, value]) => value));
+
+/** The chosen files, which wait on the phone with their scans. They are copied, because a browser may lose the access to a file. */
+export const packFiles = (step, data) =>
+  Promise.all(
+    (step?.fields ?? [])
+      .filter(({ name, file }) => file && data.get(name).name)
+      .map(async ({ name }) => ({ id: crypto.randomUUID(), name, content: await data.get(name).arrayBuffer() })),
+  );

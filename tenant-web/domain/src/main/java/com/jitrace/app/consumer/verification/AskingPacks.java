@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.pagefact.PageFactReader;
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.spi.packfile.RuleDefinition;
 import com.jitrace.spi.packfile.Fact;
@@ -85,7 +87,9 @@ public class AskingPacks {
                 .flatMap(one -> calls.verdictReasons(one).stream())
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
-        return new ProvableVerdict(verdict.with(new PackReasons(items, findings)), answer.ground(), answer.checked());
+        List<PageFact> facts = databases.read(
+                item.brand(), session -> new PageFactReader(session, contexts.packs(session).own()).of(item.ref(), item.index()));
+        return new ProvableVerdict(verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
 
     /** @param wanted the consumer's languages, best first; a pack may have more than the page */
@@ -192,6 +196,7 @@ public class AskingPacks {
             databases
                     .read(brand, session -> Opening.read(session, documents))
                     .forEach(opening -> StepDocument.of(opening)
+.filter(document -> !packs.own().description().owns(document.step()) || PageFactReader.showsStep(packs.own(), document.step()))
                             .ifPresent(document ->
                                     all.put(opening.commitment(), labels.ofStep(packs, document.step(), language))));
         }

@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.text.PhraseBook;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPack;
@@ -180,6 +183,7 @@ public class ItemContexts {
         private final String ref;
         private final ContextFacts.Described described;
         private final List<EnabledPack> enabled;
+        private final FileFacts.OfItems files;
         private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
 
         OfBatch(
@@ -194,6 +198,7 @@ public class ItemContexts {
             this.ref = ref;
             this.described = described;
             this.enabled = enabled;
+            this.files = query.own().map(own -> facts.files(session, own, ref, all)).orElse(FileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
                         one.pack().id(), source.individual(session, one.pack().id(), ref, all.first(), all.last())));
@@ -202,7 +207,8 @@ public class ItemContexts {
 
         /** Where items with the same journey differ. */
         Set<Integer> cuts() {
-            return Stream.concat(
+            return Stream.of(
+files.cuts().stream(),
                             ownPassports.values().stream()
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
@@ -211,6 +217,7 @@ public class ItemContexts {
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
                                     .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
+.flatMap(indices -> indices)
                     .collect(Collectors.toSet());
         }
 
@@ -226,7 +233,7 @@ public class ItemContexts {
             List<ItemGroup> groups = new ArrayList<>();
             for (SharedJourney journey : journeys) {
                 List<PackItem> items = enabled.stream()
-                        .map(pack -> new PackItem(pack, context(pack, journey, steps)))
+                        .map(pack -> new PackItem(pack, context(pack, journey, steps), circumstances(pack, journey.run()), PhraseBook.EMPTY))
                         .toList();
                 Run run = journey.run();
                 if (!groups.isEmpty()
@@ -240,12 +247,26 @@ public class ItemContexts {
             return groups;
         }
 
+        /** Only the brand's own rules declare kinds of files. */
+        private Circumstances circumstances(EnabledPack pack, Run run) {
+            return pack.own().filter(own -> own.uses(Fact.Scope.FILE)).isEmpty()
+                    ? Circumstances.NONE
+                    : new Circumstances(
+                            Circumstances.Checkpoint.NONE,
+                            Set.of(),
+                            files.kinds(run.first(), storedLot(run.state()).map(ProductionLot::id).orElse("")));
+        }
+
+        private Optional<ProductionLot> storedLot(ItemState state) {
+            return query.releaseLot().isEmpty()
+                    ? facts.lot(session, state.lot())
+                    : facts.lot(session, described.product().id(), query.releaseLot());
+        }
+
         private ItemContext context(EnabledPack pack, SharedJourney journey, PastSteps steps) {
             Product product = described.product();
             ItemState state = journey.run().state();
-            Optional<ProductionLot> lot = query.releaseLot().isEmpty()
-                    ? facts.lot(session, state.lot())
-                    : facts.lot(session, product.id(), query.releaseLot());
+            Optional<ProductionLot> lot = storedLot(state);
             Map<String, String> passport = passport(session, pack, product.id(), lot.map(ProductionLot::id));
             passport.putAll(ownPassports
                     .getOrDefault(pack.pack().id(), Map.of())

@@ -42,9 +42,13 @@ public class ImportingMovements {
 
     /** @param zone of the times that name none */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone) {
+        return read(MovementImporter.options(act, zone), bytes);
+    }
+
+    public ImportOutcome read(ImportOptions options, byte[] bytes) {
         try {
             return files.look(
-                    files.upload(MovementImporter.KIND, bytes, MovementImporter.options(act, zone)),
+                    files.upload(MovementImporter.KIND, bytes, options),
                     FileCheck.Window.NONE);
         } catch (UnreadableTable e) {
             return new ImportOutcome.Refused(

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.part.PartRecord;
@@ -25,13 +26,15 @@ final class CheckingFile {
     private final Optional<Assignment> assignment;
     private final Map<Code, IssuedItem> located;
     private final Map<String, Code> codes;
+    private final FileArchive archive;
     private final String columns;
     private final Map<String, Integer> firstRow = new HashMap<>();
     private final List<Good> good = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
 
     CheckingFile(
-            RecordFile file, Optional<Assignment> assignment, Map<String, Code> codes, Map<Code, IssuedItem> located) {
+            RecordFile file, Optional<Assignment> assignment, Map<String, Code> codes, Map<Code, IssuedItem> located, FileArchive archive) {
+        this.archive = archive;
         this.codes = codes;
         this.file = file;
         this.columns = String.join(",", file.header());
@@ -55,8 +58,18 @@ final class CheckingFile {
         if (item.isEmpty() || assignment.isEmpty()) {
             return;
         }
+        RecordCheck.Typed typed = file.typed(row);
+        if (archive.wasSent() && !typed.certificate().isEmpty()) {
+            switch (archive.find(typed.certificate())) {
+                case FileArchive.Found found -> typed = new RecordCheck.Typed(typed.serial(), found.hash(), typed.values());
+                case FileArchive.Missing missing -> {
+                    faults.add(new FieldFault(number, "certificate", missing.why(), RecordProblem.CERTIFICATE_FORM.name(), typed.certificate(), ""));
+                    return;
+                }
+            }
+        }
         RecordCheck.Result result = new RecordCheck(assignment.get(), number)
-                .check(item.get().ref() + "/" + item.get().index(), file.typed(row));
+                .check(item.get().ref() + "/" + item.get().index(), typed);
         faults.addAll(result.faults());
         result.record()
                 .ifPresent(record ->

@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param name {@code pack.attribute}, as in the product data and the catalogue file
  * @param label with the unit
  * @param help one more sentence, or ""
- * @param type of the HTML input: text or date; "choice" for a list
+ * @param type of the HTML input: text, date or file; "choice" for a list
  */
 public record AttributeForm(
         String name, String label, String help, String type, List<SelectItem> choices, boolean required) {
@@ -23,7 +23,7 @@ public record AttributeForm(
         String input = switch (field.type()) {
             case DAY -> "date";
             case CHOICE, YES_NO -> "choice";
-            case TEXT, NUMBER -> "text";
+            case TEXT, NUMBER -> field.isFile() ? "file" : "text";
         };
         return new AttributeForm(
                 field.name(),

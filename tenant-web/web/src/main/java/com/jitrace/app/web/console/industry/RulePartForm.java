@@ -96,7 +96,10 @@ public class RulePartForm {
                     all.put("ended-by", step.endedBy());
                 });
             default ->
-                edited.fileKind(id).ifPresent(kind -> putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all));
+                edited.fileKind(id).ifPresent(kind -> {
+ putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all);
+ all.put("certificate", tick(kind.certificate()));
+});
         }
         return all;
     }
@@ -206,7 +209,7 @@ public class RulePartForm {
         return messages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
-                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"))));
+                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"), isTicked("certificate"))));
     }
 
     public @Nullable String importFile() throws IOException {

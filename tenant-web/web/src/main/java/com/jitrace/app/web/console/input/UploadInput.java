@@ -11,7 +11,6 @@ import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.primefaces.PrimeFaces;
 import org.primefaces.component.fileupload.FileUpload;
 
@@ -22,7 +21,6 @@ import org.primefaces.component.fileupload.FileUpload;
 public class UploadInput extends FileUpload {
     private static final int MEGABYTES_MAX = 10;
 
-    private @Nullable SentFile file;
 
     public UploadInput() {
         setAuto(true);
@@ -64,7 +62,7 @@ public class UploadInput extends FileUpload {
                 try (InputStream upload = part.getInputStream()) {
                     PrimeFaces.current()
                             .ajax()
-                            .addCallbackParam("token", sentFiles().keep(new SentFile(upload)));
+                            .addCallbackParam("token", sentFiles().keep(new SentFile(upload, Objects.toString(part.getSubmittedFileName(), ""))));
                 }
             }
         } catch (IOException | ServletException e) {
@@ -75,10 +73,7 @@ public class UploadInput extends FileUpload {
 
     @Override
     public void validate(FacesContext context) {
-        String token =
-                context.getExternalContext().getRequestParameterMap().getOrDefault(getClientId(context) + "_token", "");
-        file = sentFiles().find(token).orElse(null);
-        if (file == null && !token.isEmpty()) {
+        if (!token(context).isEmpty() && sentFiles().find(token(context)).isEmpty()) {
             InputTexts.refuse(context, this, "input.upload-gone");
         }
     }
@@ -86,7 +81,11 @@ public class UploadInput extends FileUpload {
     @Override
     public void updateModel(FacesContext context) {
         // also null, or a bean that outlives the request would keep the last file
-        getValueExpression("value").setValue(context.getELContext(), file);
+        getValueExpression("value").setValue(context.getELContext(), sentFiles().find(token(context)).orElse(null));
+    }
+
+    private String token(FacesContext context) {
+        return context.getExternalContext().getRequestParameterMap().getOrDefault(getClientId(context) + "_token", "");
     }
 
     private static SentFiles sentFiles() {

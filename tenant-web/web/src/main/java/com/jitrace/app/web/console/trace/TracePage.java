@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.trace.ImpactSummary;
 import com.jitrace.app.supply.trace.Node;
@@ -179,7 +180,7 @@ public class TracePage {
                 : List.of();
     }
 
-    public record Step(String what, String who, String where, String when, String jump) {}
+    public record Step(String what, String who, String where, String when, String jump, List<LabelledValue> files) {}
 
     /** The journey of the item at which the trace starts. */
     public List<Step> way() {
@@ -192,7 +193,7 @@ public class TracePage {
                             names.party(told.get(i).author()),
                             names.place(told.get(i).region()),
                             shell.minute(told.get(i).happenedAt()),
-                            jumps.getOrDefault(i, "")))
+                            jumps.getOrDefault(i, ""), ways.files(told.get(i))))
                     .toList();
         }
         return way;

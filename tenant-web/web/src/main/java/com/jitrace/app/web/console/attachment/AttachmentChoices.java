@@ -1,0 +1,72 @@
+package com.jitrace.app.web.console.attachment;
+
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.faces.model.SelectItem;
+import jakarta.enterprise.context.RequestScoped;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import jakarta.inject.Named;
+import java.util.List;
+import jakarta.inject.Inject;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.supply.attachment.AttachmentScope;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentAccess;
+
+/** The brands, kinds and suppliers that the page of files offers. */
+@Named
+@RequestScoped
+public class AttachmentChoices {
+    private @Nullable List<AttachmentScope> scopes;
+
+    private final AttachmentAccess access;
+    private final AttachmentReader attachmentReader;
+    private final Here here;
+    private final Shell shell;
+
+    @Inject
+    AttachmentChoices(AttachmentAccess access, AttachmentReader attachmentReader, Here here, Shell shell) {
+        this.access = access;
+        this.attachmentReader = attachmentReader;
+        this.here = here;
+        this.shell = shell;
+    }
+
+    public List<AttachmentScope> scopes() {
+        if (scopes == null) {
+            scopes = access.scopes();
+        }
+        return scopes;
+    }
+
+    /** The one that the address names, or else the first. */
+    private Optional<AttachmentScope> chosen() {
+        return scopes().stream()
+                .filter(scope -> scope.party().id().equals(here.text("party")))
+                .findFirst()
+                .or(() -> scopes().stream().findFirst());
+    }
+
+    /** "" for a supplier without customers. */
+    public String party() {
+        return chosen().map(scope -> scope.party().id()).orElse("");
+    }
+
+    String code() {
+        return here.text("code");
+    }
+
+    public boolean isOwn() {
+        return chosen().filter(AttachmentScope::isOwn).isPresent();
+    }
+
+    public List<SelectItem> kinds() {
+        return chosen().stream()
+                .flatMap(scope -> scope.kinds().open().stream().map(id -> new SelectItem(id, scope.kinds().label(id).in(shell.text().language()))))
+                .toList();
+    }
+
+    public List<SelectItem> makers() {
+        return attachmentReader.makers().entrySet().stream().map(maker -> new SelectItem(maker.getKey(), maker.getValue())).toList();
+    }
+}

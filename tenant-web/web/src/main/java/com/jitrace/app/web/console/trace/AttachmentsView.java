@@ -1,0 +1,35 @@
+package com.jitrace.app.web.console.trace;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Named;
+import java.util.Map;
+import java.util.List;
+import com.jitrace.chain.entry.ItemName;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.sync.readmodel.Run;
+
+/** Shows the files that count for the item of a trace. */
+@Named
+@RequestScoped
+public class AttachmentsView {
+    private final Map<String, List<AttachmentRow>> byItem = new HashMap<>();
+    private final AttachmentReader attachmentReader;
+
+    @Inject
+    AttachmentsView(AttachmentReader attachmentReader) {
+        this.attachmentReader = attachmentReader;
+    }
+
+    /** @param item like {@code 7F3KQ/12}, or "" */
+    public List<AttachmentRow> of(String item) {
+        return item.isEmpty() ? List.of() : byItem.computeIfAbsent(item, this::read);
+    }
+
+    private List<AttachmentRow> read(String item) {
+        ItemName name = ItemName.parse(item);
+        return attachmentReader.ofItems(name.batch(), new Run.Span(name.index(), name.index()));
+    }
+}
