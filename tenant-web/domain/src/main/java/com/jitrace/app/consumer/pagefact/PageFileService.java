@@ -23,7 +23,7 @@ public class PageFileService {
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
-        return databases.read(brand, session -> new PageFactReader(session, packs.of(session).own()).of(ref, index).stream()
+        return databases.read(brand, session -> new PageFactQueries(session, packs.of(session).own()).of(ref, index).stream()
                 .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
                 .findFirst()
                 .map(fact -> ProductFiles.findAll(session, List.of(hash)).get(hash)));

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFactReader;
+import com.jitrace.app.consumer.pagefact.PageFactQueries;
 import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.spi.packfile.RuleDefinition;
@@ -88,7 +88,7 @@ public class AskingPacks {
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
         List<PageFact> facts = databases.read(
-                item.brand(), session -> new PageFactReader(session, contexts.packs(session).own()).of(item.ref(), item.index()));
+                item.brand(), session -> new PageFactQueries(session, contexts.packs(session).own()).of(item.ref(), item.index()));
         return new ProvableVerdict(verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
 
@@ -196,7 +196,7 @@ public class AskingPacks {
             databases
                     .read(brand, session -> Opening.read(session, documents))
                     .forEach(opening -> StepDocument.of(opening)
-.filter(document -> !packs.own().description().owns(document.step()) || PageFactReader.showsStep(packs.own(), document.step()))
+.filter(document -> !packs.own().description().owns(document.step()) || PageFactQueries.showsStep(packs.own(), document.step()))
                             .ifPresent(document ->
                                     all.put(opening.commitment(), labels.ofStep(packs, document.step(), language))));
         }

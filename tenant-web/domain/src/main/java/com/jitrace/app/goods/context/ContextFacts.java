@@ -86,8 +86,8 @@ class ContextFacts {
                 .collect(Collectors.toSet());
     }
 
-    FileFacts.OfItems files(Session session, OwnRules rules, String ref, Run.Span items) {
-        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(session, rules.file(), ref, items) : FileFacts.NONE;
+    FileFacts.OfItems files(OwnRules rules, String ref, Run.Span items) {
+        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : FileFacts.NONE;
     }
 
     List<RecallFlag> recalls(Session session) {

@@ -1,11 +1,10 @@
 package com.jitrace.app.goods.context;
 
 import java.util.Set;
-import org.hibernate.Session;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.sync.readmodel.Run;
 
-/** Tells rules which kinds of files the brand holds for items. */
+/** Tells rules which kinds of files the brand holds for items, in its open database. */
 public interface FileFacts {
     /** For a brand whose rules name no file. */
     OfItems NONE = new OfItems() {
@@ -20,7 +19,7 @@ public interface FileFacts {
         }
     };
 
-    /** To be used within the session that it was read in. */
+    /** To be used while the database is open. */
     interface OfItems {
         /** The indices at which an item may have other files than the one before it. */
         Set<Integer> cuts();
@@ -29,5 +28,5 @@ public interface FileFacts {
         Set<String> kinds(int index, String lotId);
     }
 
-    OfItems of(Session session, PackFile rules, String ref, Run.Span items);
+    OfItems of(PackFile rules, String ref, Run.Span items);
 }

@@ -198,7 +198,7 @@ public class ItemContexts {
             this.ref = ref;
             this.described = described;
             this.enabled = enabled;
-            this.files = query.own().map(own -> facts.files(session, own, ref, all)).orElse(FileFacts.NONE);
+            this.files = query.own().map(own -> facts.files(own, ref, all)).orElse(FileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
                         one.pack().id(), source.individual(session, one.pack().id(), ref, all.first(), all.last())));

@@ -47,7 +47,7 @@ class AttachmentPlanner {
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet()));
         return unitOfWork.readDatabaseOf(scope.brand(), session -> {
-            SubjectFinder finder = new SubjectFinder(session, scope, items, subjects);
+            SubjectFinder finder = new SubjectFinder(scope, items, subjects);
             Set<List<Object>> attached = new AttachmentRepository(session).ofFiles(uploaded).stream()
                     .map(one -> List.<Object>of(one.kind(), one.file(), one.subject()))
                     .collect(Collectors.toCollection(HashSet::new));

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.util.function.UnaryOperator;
 import com.jitrace.app.text.Translated;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import java.util.Optional;
 import java.util.Map;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -28,13 +27,15 @@ public class AttachmentReader {
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
+    private final HeldFileQueries heldFiles;
     private final SubjectQueries subjects;
     private final BatchOwners batchOwners;
 
     @Inject
-    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, SubjectQueries subjects, BatchOwners batchOwners) {
+    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, HeldFileQueries heldFiles, SubjectQueries subjects, BatchOwners batchOwners) {
         this.unitOfWork = unitOfWork;
         this.access = access;
+        this.heldFiles = heldFiles;
         this.subjects = subjects;
         this.batchOwners = batchOwners;
     }
@@ -50,23 +51,23 @@ public class AttachmentReader {
                 .map(scope -> unitOfWork
                         .readDatabaseOf(
                                 scope.brand(), session -> new AttachmentRepository(session).page(scope.isOwn() ? "" : scope.party().id(), query))
-                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(session, scope, some))))
+                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, some))))
                 .orElseGet(() -> ListRows.of(List.of(), query));
     }
 
     /** Those that count for any of these items, newest first. */
     public List<AttachmentRow> ofItems(String ref, Run.Span items) {
         return scope(ref)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(session, scope, visible(session, scope, ref, items))))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<Attachment> visible(Session session, AttachmentScope scope, String ref, Run.Span items) {
-        if (!scope.isOwn() && SubjectQueries.madeBy(session, scope.party().id(), ref, List.of(items)).isEmpty()) {
+    private List<Attachment> visible(AttachmentScope scope, String ref, Run.Span items) {
+        if (!scope.isOwn() && subjects.madeBy(scope.party().id(), ref, List.of(items)).isEmpty()) {
             return List.of();
         }
-        return HeldFileReader.attachments(session, ref, items, HeldFileReader.records(session, ref, items), subjects.lotsOf(session, ref, items)).stream()
+        return heldFiles.attachments(ref, items, heldFiles.records(ref, items), subjects.lotsOf(ref, items)).stream()
                 .filter(one -> scope.isOwn() || one.author().equals(scope.party().id()))
                 .toList();
     }
@@ -75,15 +76,15 @@ public class AttachmentReader {
     public List<ItemFile> held(String ref, int index) {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> held(session, scope, ref, new Run.Span(index, index))))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> held(scope, ref, new Run.Span(index, index))))
                 .orElse(List.of());
     }
 
-    private List<ItemFile> held(Session session, AttachmentScope scope, String ref, Run.Span item) {
-        List<StoredRecord> records = HeldFileReader.records(session, ref, item);
+    private List<ItemFile> held(AttachmentScope scope, String ref, Run.Span item) {
+        List<StoredRecord> records = heldFiles.records(ref, item);
         return Stream.concat(
-                        HeldFileReader.held(session, records).stream().map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
-                        HeldFileReader.attachments(session, ref, item, records, subjects.lotsOf(session, ref, item)).stream()
+                        heldFiles.held(records).stream().map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
+                        heldFiles.attachments(ref, item, records, subjects.lotsOf(ref, item)).stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()
                 .toList();
@@ -94,7 +95,7 @@ public class AttachmentReader {
     public Map<String, String> makers() {
         return access.find("")
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> subjects.makers(session, scope)))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> subjects.makers(scope)))
                 .orElse(Map.of());
     }
 
@@ -102,16 +103,16 @@ public class AttachmentReader {
         return batchOwners.owner(ref).flatMap(access::forBrand);
     }
 
-    private List<AttachmentRow> rows(Session session, AttachmentScope scope, List<Attachment> attachments) {
+    private List<AttachmentRow> rows(AttachmentScope scope, List<Attachment> attachments) {
         Map<String, String> names = new HashMap<>();
-        UnaryOperator<String> name = party -> names.computeIfAbsent(party, first -> subjects.name(session, scope, party));
+        UnaryOperator<String> name = party -> names.computeIfAbsent(party, first -> subjects.name(scope, party));
         return attachments.stream()
                 .map(one -> new AttachmentRow(
                         one,
                         scope.kinds().label(one.kind()),
                         name.apply(one.author()),
                         one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
-                        one.subject() instanceof AttachmentSubject.ProductionLot lot ? subjects.label(session, lot) : ""))
+                        one.subject() instanceof AttachmentSubject.ProductionLot lot ? subjects.label(lot) : ""))
                 .toList();
     }
 }

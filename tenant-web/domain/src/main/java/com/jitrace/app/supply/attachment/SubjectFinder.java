@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
 import java.util.TreeMap;
-import org.hibernate.Session;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.supply.part.PartRecord;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +14,10 @@ import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.util.BitSet;
 import java.util.ArrayList;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.table.Table;
 import com.jitrace.chain.entry.Act;
 
-/** Finds what the requests of one list name, in a session of the brand's database. A partner reaches only what it has made. */
+/** Finds what the requests of one list name, in the brand's open database. A partner reaches only what it has made. */
 final class SubjectFinder {
     /** The request names nothing that its sender may attach a file to. */
     static final class NotFound extends Exception {
@@ -37,7 +35,6 @@ final class SubjectFinder {
         }
     }
 
-    private final Session session;
     private final AttachmentScope scope;
     private final Map<String, IssuedItem> items;
     private final SubjectQueries queries;
@@ -47,12 +44,11 @@ final class SubjectFinder {
     private @Nullable Map<String, String> makers;
 
     /** @param items by the texts of their codes */
-    SubjectFinder(Session session, AttachmentScope scope, Map<String, IssuedItem> items, SubjectQueries queries) {
-        this.session = session;
+    SubjectFinder(AttachmentScope scope, Map<String, IssuedItem> items, SubjectQueries queries) {
         this.scope = scope;
         this.items = items;
         this.queries = queries;
-        this.authorisations = scope.isOwn() ? List.of() : queries.authorisationsToMake(session, scope.party().id());
+        this.authorisations = scope.isOwn() ? List.of() : queries.authorisationsToMake(scope.party().id());
     }
 
     List<AttachmentSubject> find(AttachmentRequest request) throws NotFound {
@@ -107,12 +103,12 @@ final class SubjectFinder {
                 .sorted()
                 .map(index -> new Run.Span(index, index))
                 .toList();
-        return SubjectQueries.madeBy(session, scope.party().id(), ref, named);
+        return queries.madeBy(scope.party().id(), ref, named);
     }
 
     private AttachmentSubject lot(String label, String gtin) throws NotFound {
-        List<ProductionLot> lots = lotsByLabel.computeIfAbsent(label, first -> queries.lots(session, label)).stream()
-                .filter(lot -> gtin.isEmpty() || queries.hasGtin(session, lot, gtin))
+        List<ProductionLot> lots = lotsByLabel.computeIfAbsent(label, first -> queries.lots(label)).stream()
+                .filter(lot -> gtin.isEmpty() || queries.hasGtin(lot, gtin))
                 .filter(lot -> scope.isOwn()
                         || authorisations.stream().anyMatch(one -> one.acts().contains(Act.RELEASE.written()) && one.covers(lot.productId())))
                 .toList();
@@ -135,15 +131,10 @@ final class SubjectFinder {
     /** Without a supplier, the one whose records name this heat. */
     private String maker(String number, String supplier) throws NotFound {
         if (makers == null) {
-            makers = queries.makers(session, scope);
+            makers = queries.makers(scope);
         }
         List<String> fitting = supplier.isEmpty()
-                ? new Parts(session).numbered(number).stream()
-                        .map(AttachmentSubject.Heat::of)
-                        .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
-                        .map(AttachmentSubject.Heat::maker)
-                        .distinct()
-                        .toList()
+                ? queries.makersOfHeat(number)
                 : makers.entrySet().stream()
                         .filter(one -> one.getKey().equals(supplier) || Lots.tidy(one.getValue()).equalsIgnoreCase(Lots.tidy(supplier)))
                         .map(Map.Entry::getKey)

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.supply.part.Parts;
 import java.util.stream.Collectors;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import java.util.Set;
@@ -22,11 +23,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 
-/** Reads the items, lots and makers that files can belong to, in a session of the brand's database. */
+/** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
 class SubjectQueries {
     private static final Set<String> MAKING = Set.of(Act.COMMISSION.written(), Act.RELEASE.written());
 
+    private final Session session;
     private final ReadModel model;
     private final Lots lots;
     private final Catalogue catalogue;
@@ -34,7 +36,8 @@ class SubjectQueries {
     private final Clock clock;
 
     @Inject
-    SubjectQueries(ReadModel model, Lots lots, Catalogue catalogue, Partners partners, Clock clock) {
+    SubjectQueries(Session session, ReadModel model, Lots lots, Catalogue catalogue, Partners partners, Clock clock) {
+        this.session = session;
         this.model = model;
         this.lots = lots;
         this.catalogue = catalogue;
@@ -43,14 +46,14 @@ class SubjectQueries {
     }
 
     /** Those in force that let a partner register parts or release goods. */
-    List<CertifiedAuthorisation> authorisationsToMake(Session session, String party) {
+    List<CertifiedAuthorisation> authorisationsToMake(String party) {
         return model.authorisationsOf(session, party).stream()
                 .filter(one -> one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
                 .toList();
     }
 
     /** Those of these items that the party registered or released. */
-    static BitSet madeBy(Session session, String party, String ref, List<Run.Span> items) {
+    BitSet madeBy(String party, String ref, List<Run.Span> items) {
         BitSet made = new BitSet();
         new SharedJourneys(session).of(ref, items, Set.of()).stream()
                 .filter(journey -> journey.events().stream().anyMatch(event -> MAKING.contains(event.act()) && event.author().equals(party)))
@@ -59,22 +62,22 @@ class SubjectQueries {
     }
 
     /** The ids of these items' lots. */
-    Set<String> lotsOf(Session session, String ref, Run.Span items) {
+    Set<String> lotsOf(String ref, Run.Span items) {
         return model.runs(session, ref, items.first(), items.last()).stream().map(run -> run.state().lot()).collect(Collectors.toSet());
     }
 
-    List<ProductionLot> lots(Session session, String label) {
+    List<ProductionLot> lots(String label) {
         return lots.labelled(session, label);
     }
 
-    boolean hasGtin(Session session, ProductionLot lot, String typed) {
+    boolean hasGtin(ProductionLot lot, String typed) {
         return catalogue.find(session, lot.productId())
                 .filter(product -> Gtin.read(typed).map(Gtin::value).equals(Optional.of(product.gtin())))
                 .isPresent();
     }
 
     /** The names of the brand and of all who ever might register its parts, by their parties. */
-    Map<String, String> makers(Session session, AttachmentScope own) {
+    Map<String, String> makers(AttachmentScope own) {
         Map<String, String> names = new LinkedHashMap<>();
         model.authorisations(session).stream()
                 .filter(one -> one.acts().contains(Act.COMMISSION.written()))
@@ -85,12 +88,22 @@ class SubjectQueries {
         return names;
     }
 
+    /** The parties whose records of parts name this heat. */
+    List<String> makersOfHeat(String number) {
+        return new Parts(session).numbered(number).stream()
+                .map(AttachmentSubject.Heat::of)
+                .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
+                .map(AttachmentSubject.Heat::maker)
+                .distinct()
+                .toList();
+    }
+
     /** A party's name as the reader may know it; "" if it is unknown. */
-    String name(Session session, AttachmentScope reader, String party) {
+    String name(AttachmentScope reader, String party) {
         return reader.isOwn() && party.equals(reader.party().id()) ? reader.brandName() : partners.name(session, party).orElse("");
     }
 
-    String label(Session session, AttachmentSubject.ProductionLot lot) {
+    String label(AttachmentSubject.ProductionLot lot) {
         return lots.label(session, lot.id()).orElse("");
     }
 }

@@ -107,7 +107,7 @@ class DossierWriter {
 
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
     private static List<CanonicalJson> sealedSteps(Session session, SortedSet<String> commitments) {
-        return SealedStep.read(session, commitments).stream()
+        return com.jitrace.app.sync.document.Opening.read(session, commitments).stream().flatMap(opening -> SealedStep.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
     }

@@ -2,11 +2,9 @@ package com.jitrace.app.sync.document;
 
 import java.util.stream.Stream;
 import java.nio.charset.StandardCharsets;
-import org.hibernate.Session;
 import java.util.Optional;
 import java.util.List;
 import com.jitrace.chain.merkle.Hash;
-import java.util.Collection;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.ArrayList;
 
@@ -36,11 +34,6 @@ public final class SealedStep {
 
     public static Optional<SealedStep> of(Opening opening) {
         return StepDocument.of(opening).flatMap(step -> of(opening.salt(), step));
-    }
-
-    /** Those that the database can open among these commitments. */
-    public static List<SealedStep> read(Session session, Collection<String> commitments) {
-        return Opening.read(session, commitments).stream().flatMap(opening -> of(opening).stream()).toList();
     }
 
     /** What the entry's {@code doc} is the SHA-256 of. It is filled up, so that it does not tell how many values there are. */

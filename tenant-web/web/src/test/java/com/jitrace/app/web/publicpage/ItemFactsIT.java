@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.testing.TestRules;
 import com.jitrace.app.web.testing.TestPartner;
@@ -84,6 +85,7 @@ class ItemFactsIT {
         attach("organic", SampleFiles.upload(BRAND.user, SampleFiles.document("organic")), Body.of("lot", "A" + tins.ref()));
         attach("invoice", secret, Body.codes(tins.code(0)));
         APPLICATION.settleAndPublish();
+        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
         APPLICATION.upkeep();
     }
 

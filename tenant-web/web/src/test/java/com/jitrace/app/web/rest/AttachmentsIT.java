@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.supply.dossier.MakingDossiers;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.testing.TestRules;
 import com.jitrace.app.web.testing.TestPartner;
@@ -58,6 +60,7 @@ class AttachmentsIT {
 
     private static void anchor() {
         APPLICATION.settleAndPublish();
+        APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
         APPLICATION.upkeep();
     }
 
@@ -87,7 +90,8 @@ class AttachmentsIT {
         TestGate.assertDecision(TestGate.open(BRAND, covers.parts().product()).scan(covers.parts().code(0)), "ACCEPT");
         TestGate.assertDecision(TestGate.open(BRAND, ofRival.parts().product()).scan(ofRival.parts().code(0)), "QUARANTINE", "AGAINST_RULE");
 
-        assertThat(BRAND.admin.get("trace/pack?of=" + castings.code(1)).text()).contains("dossier.not-yet");
+        assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(MakingDossiers.class).read(castings.code(1))))
+.isEqualTo(new MakingDossiers.NotMade("dossier.not-yet"));
         anchor();
         JsonObject listed = BRAND.admin.list("attachments").getFirst();
         assertThat(listed.getString("authorName")).isEqualTo(FOUNDRY.organisation.name());

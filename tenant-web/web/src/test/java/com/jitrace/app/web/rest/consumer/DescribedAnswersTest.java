@@ -61,7 +61,7 @@ class DescribedAnswersTest {
         description.check(VerdictJson.of(Samples.of(State.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
         // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials, PartnerStepsIT steps for dealers
         assertThat(description.neverSeen())
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "VerdictAnswer.possibleRecalls",
                         "VerdictAnswer.journey[].means",
                         "VerdictAnswer.proof",

@@ -3,19 +3,19 @@ package com.jitrace.app.consumer.pagefact;
 import com.jitrace.app.supply.attachment.Attachment;
 import java.util.stream.Stream;
 import org.hibernate.Session;
-import com.jitrace.app.goods.context.RecordedSteps;
+import com.jitrace.app.goods.context.RecordedStepQueries;
 import com.jitrace.app.goods.media.ProductFiles;
 import java.util.Optional;
 import java.util.List;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.supply.attachment.HeldFileReader;
+import com.jitrace.app.supply.attachment.HeldFileQueries;
 import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
 
 /** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
-public record PageFactReader(Session session, OwnRules rules) {
+public record PageFactQueries(Session session, OwnRules rules) {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
@@ -25,9 +25,9 @@ public record PageFactReader(Session session, OwnRules rules) {
         if (listed.isEmpty()) {
             return List.of();
         }
-        RecordedSteps steps = new RecordedSteps(session, ref, index);
+        RecordedStepQueries steps = new RecordedStepQueries(session, ref, index);
         List<Attachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
-                ? HeldFileReader.provable(session, ref, index, steps.lot())
+                ? new HeldFileQueries(session).provable(ref, index, steps.lot())
                 : List.of();
         String folder = "/media/" + ref + "/" + index + "/";
         return listed.stream()
@@ -58,7 +58,7 @@ public record PageFactReader(Session session, OwnRules rules) {
                         rules, fact, attachment.file(), attachment.leafIndex(), List.of(attachment.document().toString()), Optional.of(file)));
     }
 
-    private Optional<PageFact> ofStep(Fact fact, RecordedSteps.RecordedStep step, String folder) {
+    private Optional<PageFact> ofStep(Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
         ItemEvent event = step.event();
         boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
         return step.values().flatMap(sealed -> sealed.value(rules.description().qualified(fact.key()))

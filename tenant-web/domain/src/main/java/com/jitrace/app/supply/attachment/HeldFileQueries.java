@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import jakarta.inject.Inject;
 import java.util.stream.Stream;
 import com.jitrace.app.supply.part.StoredRecord;
 import java.util.Set;
@@ -17,24 +18,31 @@ import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.supply.part.Parts;
 
-/** Reads the files that a brand holds for its items, in a session of its database. The caller has checked who may know. */
+/** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
 @ApplicationScoped
-public class HeldFileReader implements FileFacts {
+public class HeldFileQueries implements FileFacts {
+    private final Session session;
+
+    @Inject
+    public HeldFileQueries(Session session) {
+        this.session = session;
+    }
+
     @Override
-    public OfItems of(Session session, PackFile rules, String ref, Run.Span items) {
-        List<StoredRecord> records = records(session, ref, items);
-        Set<String> held = held(session, records);
+    public OfItems of(PackFile rules, String ref, Run.Span items) {
+        List<StoredRecord> records = records(ref, items);
+        Set<String> held = held(records);
         return new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(rules.files()), ref, items, records, record -> held.contains(certificate(record)));
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
-    static List<Attachment> attachments(Session session, String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
+    List<Attachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
         HeldFiles all = new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
-    public static List<Attachment> provable(Session session, String ref, int index, String lotId) {
+    public List<Attachment> provable(String ref, int index, String lotId) {
         AttachmentRepository repository = new AttachmentRepository(session);
         return newestFirst(Stream.concat(repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
@@ -46,15 +54,15 @@ public class HeldFileReader implements FileFacts {
                 .toList();
     }
 
-    static List<StoredRecord> records(Session session, String ref, Run.Span items) {
+    List<StoredRecord> records(String ref, Run.Span items) {
         return new Parts(session).records(ref, items.first(), items.last()).stream()
                 .filter(record -> !ReadingRecords.refused(session, record))
                 .toList();
     }
 
     /** The certificates of these records that are here, and not only named. */
-    static Set<String> held(Session session, List<StoredRecord> records) {
-        return ProductFiles.findAll(session, records.stream().map(HeldFileReader::certificate).toList()).values().stream()
+    Set<String> held(List<StoredRecord> records) {
+        return ProductFiles.findAll(session, records.stream().map(HeldFileQueries::certificate).toList()).values().stream()
                 .filter(MediaFile::isOfParts)
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet());

@@ -16,7 +16,7 @@ import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.extension.OwnRules;
 
 /** The certified steps of one item with their values, in a session of its brand's database. */
-public final class RecordedSteps {
+public final class RecordedStepQueries {
     private static final String OWN = OwnRules.PACK + ".";
 
     /** @param values empty for a step without own values */
@@ -25,7 +25,7 @@ public final class RecordedSteps {
     private final SharedJourneys.SharedJourney journey;
     private final Map<String, Opening> openings;
 
-    public RecordedSteps(Session session, String ref, int index) {
+    public RecordedStepQueries(Session session, String ref, int index) {
         this.journey = new SharedJourneys(session).of(ref, List.of(new Run.Span(index, index)), Set.of()).getFirst();
         this.openings = Opening.read(session, journey.events().stream().map(ItemEvent::doc).filter(doc -> !doc.isEmpty()).toList()).stream()
                 .collect(Collectors.toMap(Opening::commitment, opening -> opening));
