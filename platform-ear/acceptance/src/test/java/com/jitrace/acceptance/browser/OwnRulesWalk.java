@@ -1,5 +1,7 @@
 package com.jitrace.acceptance.browser;
 
+import org.assertj.core.api.Assertions;
+import com.microsoft.playwright.options.FilePayload;
 import java.util.stream.Stream;
 import java.util.regex.Pattern;
 import com.microsoft.playwright.Page;
@@ -13,6 +15,8 @@ import com.jitrace.launcher.cli.FirstBrandCommand;
 /** The first brand of an empty installation makes its own steps and rules on pages only. */
 final class OwnRulesWalk implements AutoCloseable {
     private static final String ADMIN = "quality@works.example";
+
+    private static final String FILE_LENGTH = "async link => (await (await fetch(link.href)).arrayBuffer()).byteLength";
 
     private final Desk desk;
     private final Page page;
@@ -64,6 +68,38 @@ final class OwnRulesWalk implements AutoCloseable {
         sell(pump).isRefused("No passed <b>pressure test</b>.");
         step(pump, "pressure-test").fill("attribute-x.pressure", "24").click("record-step");
         sell(pump).isTold("1 item is recorded as sold");
+    }
+
+    void aTeaGrowerShowsALabReportAndEachTinsPicture() {
+        String tin = firstItem("Rock oolong");
+        desk.open("rules").click("add-step").fill("label", "Tasting").fill("chinese-label", "审评").click("save-step");
+        desk.click("add-value-tasting").fill("label", "Score").fill("min", "85").click("shown").click("save-field");
+        desk.click("add-value-tasting").fill("label", "Lab report").choose("type", "PRESENCE").click("shown").click("save-field");
+        desk.click("add-value-tasting").fill("label", "Taster").choose("type", "TEXT").click("save-field");
+        desk.click("change-step-tasting").click("shown").click("save-step");
+        desk.click("add-file").fill("label", "Picture of the tin").click("shown").click("save-file");
+        publish();
+
+        byte[] report = Uploads.document("No residues");
+        step(tin, "tasting")
+                .fill("attribute-x.score", "92")
+                .fill("attribute-x.taster", "Bench seven")
+                .upload("attribute-x.lab-report", new FilePayload("lab.pdf", "application/pdf", report))
+                .click("record-step")
+                .isTold("recorded");
+        DeskSteps.go(desk, "files?open=attach")
+                .upload("attach-file", new FilePayload("tin.jpg", "image/jpeg", Uploads.placedPhoto()))
+                .fill("attach-codes", tin)
+                .click("attach");
+
+        page.navigate(tin + "?lang=en");
+        DeskSteps.until(desk, "[data-testid=item-facts]", "Picture of the tin");
+        assertThat(page.getByTestId("item-facts")).containsText(Pattern.compile("Score\\s*92"));
+        assertThat(page.locator("body")).not().containsText("Bench seven");
+        Assertions.assertThat(page.getByTestId("fact-last.tasting.lab-report").locator("a").evaluate(FILE_LENGTH)).isEqualTo(report.length);
+        assertThat(page.getByTestId("item-picture")).hasCount(1);
+        page.getByTestId("item-facts").scrollIntoViewIfNeeded();
+        Desk.shoot(page, "rules-tin");
     }
 
     /** Returns its link. */
