@@ -55,31 +55,6 @@ public record PackFile(
                 .toList();
     }
 
-    /**
-     * This file with all that the other has, such as a template. Fields that both add to a step of the platform come together; for any other id that
-     * both have, the validator finds {@link PackFileFault.Cause#REPEATED_ID}.
-     */
-    public PackFile plus(PackFile other) {
-        Stream<StepDefinition> own = steps.stream()
-                .map(step -> other.step(step.id())
-                        .filter(StepDefinition::isOfPlatform)
-                        .map(same -> step.withFields(both(step.fields(), same.fields())))
-                        .orElse(step));
-        Stream<StepDefinition> added = other.steps.stream()
-                .filter(step -> !step.isOfPlatform() || step(step.id()).isEmpty());
-        return new PackFile(
-                name.isEmpty() ? other.name : name,
-                both(fields, other.fields),
-                both(files, other.files),
-                Stream.concat(own, added).toList(),
-                both(rules, other.rules),
-                both(page, other.page));
-    }
-
-    private static <T> List<T> both(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
-    }
-
     public PackFile withFields(List<FieldDefinition> others) {
         return new PackFile(name, others, files, steps, rules, page);
     }

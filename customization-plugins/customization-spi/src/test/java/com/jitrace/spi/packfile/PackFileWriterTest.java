@@ -36,18 +36,4 @@ class PackFileWriterTest {
                 .contains(
                         " {\"id\":\"test-bar\",\"of\":\"product\",\"type\":\"number\",\"label\":\"Test pressure\",\"unit\":\"bar\"},");
     }
-
-    @Test
-    void twoFilesShareAStepOfThePlatformAndNothingElse() throws IOException {
-        PackFile shipping =
-                TestItem.file("`steps`:[{`id`:`ship`,`fields`:[{`id`:`order`,`type`:`text`,`label`:`Order`}]}]");
-        PackFile all = EVERYTHING.plus(TestItem.pumps()).plus(shipping);
-        assertThat(all.steps()).extracting(StepDefinition::id).containsExactly("ship", "taste", "test");
-        assertThat(all.steps().getFirst().fields())
-                .extracting(FieldDefinition::id)
-                .containsExactly("day", "order");
-        assertThat(PackFileValidator.faults(all, PackFileValidator.Author.JAR)).isEmpty();
-        assertThat(PackFileValidator.faults(all.plus(shipping), PackFileValidator.Author.JAR))
-                .containsExactly(PackFileFault.of("steps[1].fields[3]", PackFileFault.Cause.REPEATED_ID, "order"));
-    }
 }

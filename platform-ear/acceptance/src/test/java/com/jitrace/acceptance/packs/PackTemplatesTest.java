@@ -2,7 +2,6 @@ package com.jitrace.acceptance.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.pack.wine.WinePack;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.IndustryPack;
 import com.jitrace.spi.ItemContext;
@@ -13,11 +12,7 @@ import com.jitrace.spi.ProductCheck;
 import com.jitrace.spi.Values;
 import com.jitrace.spi.packfile.FilePack;
 import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.spi.packfile.PackFileFault;
 import com.jitrace.spi.packfile.PackFileReader;
-import com.jitrace.spi.packfile.PackFileValidator;
-import com.jitrace.spi.packfile.PackFileWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,33 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PackTemplatesTest {
     private static final long SEED = 20_270_104;
     private static final int CASES = 3_000;
-    private static final int FILE_BYTES_MAX = 256 << 10;
-
-    @Test
-    void allTemplatesFitIntoOneFileBesideABrandsOwnFields() {
-        PackFile all = PackFileReader.readTrusted("""
-                {"format": 1, "fields": [
-                 {"id": "category", "of": "product", "type": "number", "label": "Category"},
-                 {"id": "heat", "of": "lot", "type": "text", "label": "Heat"}],
-                 "steps": [{"id": "test", "label": "Test"}, {"id": "ship", "fields": [{"id": "order", "type": "text", "label": "Order"}]}]}""");
-        for (Named<IndustryPack> pack : ShippedPacks.all()) {
-            all = all.plus(template(pack.getPayload()));
-        }
-        assertThat(PackFileValidator.faults(all, PackFileValidator.Author.BRAND))
-                .isEmpty();
-        assertThat(PackFileWriter.write(all).getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(FILE_BYTES_MAX / 2);
-        assertThat(PackFileValidator.faults(all.plus(template(new WinePack())), PackFileValidator.Author.BRAND))
-                .isNotEmpty()
-                .allMatch(fault -> fault.cause() == PackFileFault.Cause.REPEATED_ID);
-    }
 
     @ParameterizedTest
     @MethodSource("com.jitrace.acceptance.packs.ShippedPacks#all")
