@@ -41,26 +41,6 @@ class OperatorJourneyIT {
     }
 
     @Test
-    @Tag("deep-app")
-    void aPumpMakerMakesItsOwnRulesInAnEmptyInstallation() throws IOException {
-        try (PublicSite empty = PublicSite.open("pumps");
-                Browser browser = empty.browser(site.playwright());
-                OwnRulesWalk walk = new OwnRulesWalk(empty, browser, "Rhein Pumps")) {
-            walk.aPumpMakerMakesThreeRules();
-        }
-    }
-
-    @Test
-    @Tag("deep-app")
-    void aTeaGrowerShowsItsOwnStepInAnEmptyInstallation() throws IOException {
-        try (PublicSite empty = PublicSite.open("tea");
-                Browser browser = empty.browser(site.playwright());
-                OwnRulesWalk walk = new OwnRulesWalk(empty, browser, "Wuyi Tea")) {
-            walk.aTeaGrowerShowsALabReportAndEachTinsPicture();
-        }
-    }
-
-    @Test
     void theProxyOfTheManualWorksOnAnyPort(@TempDir Path folder) throws IOException {
         ProxyWalk.theHostArrivesWithItsPort(folder);
     }

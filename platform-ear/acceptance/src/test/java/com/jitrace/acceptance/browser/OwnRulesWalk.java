@@ -34,7 +34,7 @@ final class OwnRulesWalk implements AutoCloseable {
         desk.open("rules");
         field("Test pressure", "NUMBER").fill("unit", "bar").inEachLook("rules-field").click("save-field");
         field("Casting", "YES_NO").click("save-field").isTold("The field is saved");
-        desk.click("add-file").fill("label", "EN 10204 certificate").click("save-file");
+        desk.click("add-file").fill("label", "EN 10204 certificate").click("certificate").click("save-file");
         desk.click("add-step").fill("label", "Pressure test").click("ended-by-disassemble").shown("rules-step").click("save-step");
         desk.click("add-value-pressure-test").fill("label", "Pressure").fill("unit", "bar").fill("min", "Test pressure").click("save-field");
 
@@ -87,7 +87,7 @@ final class OwnRulesWalk implements AutoCloseable {
                 .upload("attribute-x.lab-report", new FilePayload("lab.pdf", "application/pdf", report))
                 .click("record-step")
                 .isTold("recorded");
-        DeskSteps.go(desk, "files?open=attach")
+        DeskSteps.go(desk, "attachments?open=attach")
                 .upload("attach-file", new FilePayload("tin.jpg", "image/jpeg", Uploads.placedPhoto()))
                 .fill("attach-codes", tin)
                 .click("attach");
@@ -98,7 +98,8 @@ final class OwnRulesWalk implements AutoCloseable {
         assertThat(page.locator("body")).not().containsText("Bench seven");
         Assertions.assertThat(page.getByTestId("fact-last.tasting.lab-report").locator("a").evaluate(FILE_LENGTH)).isEqualTo(report.length);
         assertThat(page.getByTestId("item-picture")).hasCount(1);
-        page.getByTestId("item-facts").scrollIntoViewIfNeeded();
+        page.getByTestId("check-open").click();
+        page.locator("#check-result[data-result=ok]").waitFor();
         Desk.shoot(page, "rules-tin");
     }
 
