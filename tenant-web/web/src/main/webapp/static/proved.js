@@ -64,8 +64,11 @@ const isMeans = (step, next) => step.means && step.by === 'brand' && next?.by ==
 export function compare(words, answer) {
   const {state} = document.querySelector('[data-state]').dataset, top = said('[data-state]');
   const stops = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.textContent));
-  const isStep = (stop, step) => step && stop.includes(day(step.day))
-    && ((step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]))
+  // a business step is an observation under the name that its pack or brand gave it, which must not be that of another act
+  const titles = [...document.querySelectorAll('ol.journey li')].map(stop => tidy(stop.firstElementChild.textContent));
+  const isBusinessStep = (step, at) => step.act === 'observe' && !Object.keys(words).some(key => key.startsWith('act.') && words[key] === titles[at]);
+  const isStep = (stop, step, at) => step && stop.includes(day(step.day))
+    && (isBusinessStep(step, at) || (step.act === 'observe' ? OBSERVATIONS : [step.act]).some(act => stop.startsWith(words['act.' + act]))
       || (step.by === 'brand' && ['receive', 'pack'].includes(step.act) && stop.startsWith(words['journey.back-at-brand'])));
   const steps = answer.journey.filter((step, at) => !isMeans(step, answer.journey[at + 1]));
   // several states share the words about a code's checks, and those about an opened item
@@ -78,7 +81,7 @@ export function compare(words, answer) {
     && (state !== answer.state || (doubted && state !== 'SOLD') || top.includes(tidy(answer.headline)))
     && (state !== 'SOLD' || !answer.sale || top.includes(day(answer.sale.date)))
     && warnings(answer).every(key => new RegExp(pattern(words[key])).test(top))
-    && stops.every((stop, at) => isStep(stop, steps[at])) && hasFactsOf(answer);
+    && stops.every((stop, at) => isStep(stop, steps[at], at)) && hasFactsOf(answer);
   // the proof has only the newest sheet, and the page shows the one that the item was released with
   const otherProduct = !!answer.proof?.sheet && !isProductOf(JSON.parse(answer.proof.sheet));
   if (!fits || (otherProduct && !answer.productAsReleased)) return {id: 'words', result: 'no'};

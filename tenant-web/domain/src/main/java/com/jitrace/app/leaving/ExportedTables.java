@@ -1,6 +1,6 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
@@ -81,7 +81,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     PassportDraft.EXPORTED_TABLES,
                     PassportPermit.EXPORTED_TABLES,
                     TransportRows.EXPORTED_TABLES,
-                    Attachment.EXPORTED_TABLES,
+                    FileAttachment.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 import com.jitrace.app.goods.context.RecordedStepQueries;
@@ -26,7 +26,7 @@ public record PageFactQueries(Session session, OwnRules rules) {
             return List.of();
         }
         RecordedStepQueries steps = new RecordedStepQueries(session, ref, index);
-        List<Attachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
+        List<FileAttachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
                 ? new HeldFileQueries(session).provable(ref, index, steps.lot())
                 : List.of();
         String folder = "/media/" + ref + "/" + index + "/";
@@ -51,7 +51,7 @@ public record PageFactQueries(Session session, OwnRules rules) {
                 .filter(fact -> fact.scope() == Fact.Scope.FILE || fact.scope() == Fact.Scope.LAST);
     }
 
-    private Optional<PageFact> attached(Fact fact, Attachment attachment, String folder) {
+    private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
         boolean isOfOneItem = attachment.subject() instanceof AttachmentSubject.Items items && items.first() == items.last();
         return file(attachment.file(), folder, isOfOneItem)
                 .map(file -> new PageFact(

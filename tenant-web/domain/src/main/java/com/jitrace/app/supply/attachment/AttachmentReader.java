@@ -63,7 +63,7 @@ public class AttachmentReader {
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<Attachment> visible(AttachmentScope scope, String ref, Run.Span items) {
+    private List<FileAttachment> visible(AttachmentScope scope, String ref, Run.Span items) {
         if (!scope.isOwn() && subjects.madeBy(scope.party().id(), ref, List.of(items)).isEmpty()) {
             return List.of();
         }
@@ -103,7 +103,7 @@ public class AttachmentReader {
         return batchOwners.owner(ref).flatMap(access::forBrand);
     }
 
-    private List<AttachmentRow> rows(AttachmentScope scope, List<Attachment> attachments) {
+    private List<AttachmentRow> rows(AttachmentScope scope, List<FileAttachment> attachments) {
         Map<String, String> names = new HashMap<>();
         UnaryOperator<String> name = party -> names.computeIfAbsent(party, first -> subjects.name(scope, party));
         return attachments.stream()

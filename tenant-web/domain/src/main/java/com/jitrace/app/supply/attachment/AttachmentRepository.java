@@ -20,7 +20,7 @@ record AttachmentRepository(Session session) {
     private static final int VALUES_PER_QUERY_MAX = 1_000;
 
     /** @param outboxId the row that has their notes, in their order */
-    void add(List<Attachment> attachments, long outboxId) {
+    void add(List<FileAttachment> attachments, long outboxId) {
         Sql.insert(
                 session,
                 "INSERT INTO attachment (id, kind, file_hash, file_name, author_party, added_at, salt, details_salt, outbox_id, outbox_entry,"
@@ -29,7 +29,7 @@ record AttachmentRepository(Session session) {
                 "");
     }
 
-    private static List<Object> row(Attachment one, long outboxId, int entry) {
+    private static List<Object> row(FileAttachment one, long outboxId, int entry) {
         List<Object> row = new ArrayList<>(List.of(
                 one.id(), one.kind(), one.file(), one.name(), one.author(), one.addedAt(), one.salt(), one.detailsSalt(), outboxId, entry));
         row.addAll(switch (one.subject()) {
@@ -41,24 +41,24 @@ record AttachmentRepository(Session session) {
     }
 
     /** Like all that follow: without the withdrawn ones. */
-    List<Attachment> ofItems(String ref, Run.Span items) {
+    List<FileAttachment> ofItems(String ref, Run.Span items) {
         return select(Sql.of("attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0", ref, items.last(), items.first()));
     }
 
-    List<Attachment> ofLot(String id) {
+    List<FileAttachment> ofLot(String id) {
         return withAny("lot_id", List.of(id));
     }
 
     /** Of any maker. */
-    List<Attachment> ofHeats(Collection<String> numbers) {
+    List<FileAttachment> ofHeats(Collection<String> numbers) {
         return withAny("heat", numbers);
     }
 
-    List<Attachment> ofFiles(Collection<String> hashes) {
+    List<FileAttachment> ofFiles(Collection<String> hashes) {
         return withAny("file_hash", hashes);
     }
 
-    private List<Attachment> withAny(String column, Collection<String> values) {
+    private List<FileAttachment> withAny(String column, Collection<String> values) {
         List<String> all = values.stream().filter(value -> !value.isEmpty()).distinct().toList();
         return IntStream.iterate(0, from -> from < all.size(), from -> from + VALUES_PER_QUERY_MAX)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + VALUES_PER_QUERY_MAX)))
@@ -67,7 +67,7 @@ record AttachmentRepository(Session session) {
     }
 
     /** Also the withdrawn ones, of this author or, for "", of all. */
-    ListRows<Attachment> page(String author, ListQuery query) {
+    ListRows<FileAttachment> page(String author, ListQuery query) {
         Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat").andIf(!author.isEmpty(), "author_party = ?", author);
         return new SqlList("id", Sql.of("attachment WHERE ?", wanted), "added_at DESC, outbox_id DESC, outbox_entry")
                 .sortable("file", "file_name")
@@ -76,12 +76,12 @@ record AttachmentRepository(Session session) {
                 .read(session, query, this::select);
     }
 
-    private List<Attachment> select(Sql source) {
+    private List<FileAttachment> select(Sql source) {
         return Sql.of("SELECT * FROM ?", source).list(session, AttachmentRepository::read);
     }
 
-    private static Attachment read(ResultSet row) throws SQLException {
-        return new Attachment(
+    private static FileAttachment read(ResultSet row) throws SQLException {
+        return new FileAttachment(
                 row.getString("kind"),
                 row.getString("file_hash"),
                 row.getString("file_name"),

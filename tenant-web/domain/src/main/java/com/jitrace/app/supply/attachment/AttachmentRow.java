@@ -11,7 +11,7 @@ import com.jitrace.app.text.ItemNumbers;
  * @param maker the name of a heat's maker, or ""
  * @param lot the label of its lot, or ""
  */
-public record AttachmentRow(Attachment attachment, Translated kind, String author, String maker, String lot) {
+public record AttachmentRow(FileAttachment attachment, Translated kind, String author, String maker, String lot) {
     /** Like "Heat H4711". */
     public Translated subject() {
         return describe(attachment.subject(), lot);

@@ -36,21 +36,21 @@ public class HeldFileQueries implements FileFacts {
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
-    List<Attachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
+    List<FileAttachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
         HeldFiles all = new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
-    public List<Attachment> provable(String ref, int index, String lotId) {
+    public List<FileAttachment> provable(String ref, int index, String lotId) {
         AttachmentRepository repository = new AttachmentRepository(session);
         return newestFirst(Stream.concat(repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
     }
 
-    private static List<Attachment> newestFirst(Stream<Attachment> attachments) {
+    private static List<FileAttachment> newestFirst(Stream<FileAttachment> attachments) {
         return attachments.distinct()
-                .sorted(Comparator.comparingLong(Attachment::addedAt).thenComparingLong(Attachment::leafIndex).reversed())
+                .sorted(Comparator.comparingLong(FileAttachment::addedAt).thenComparingLong(FileAttachment::leafIndex).reversed())
                 .toList();
     }
 

@@ -21,23 +21,23 @@ import com.jitrace.app.sync.readmodel.Run;
 final class HeldFiles implements FileFacts.OfItems {
     private final AttachmentRepository repository;
     private final AttachmentKinds kinds;
-    private final NavigableMap<Integer, List<Attachment>> attachedFrom = new TreeMap<>();
+    private final NavigableMap<Integer, List<FileAttachment>> attachedFrom = new TreeMap<>();
     private final BitSet certified = new BitSet();
-    private final Map<String, List<Attachment>> byLot = new HashMap<>();
+    private final Map<String, List<FileAttachment>> byLot = new HashMap<>();
 
     /** @param records of these items, without those that the chain refused */
     HeldFiles(AttachmentRepository repository, AttachmentKinds kinds, String ref, Run.Span items, List<StoredRecord> records, Predicate<StoredRecord> isCertified) {
         this.repository = repository;
         this.kinds = kinds;
         attachedFrom.put(0, new ArrayList<>());
-        for (Attachment one : repository.ofItems(ref, items)) {
+        for (FileAttachment one : repository.ofItems(ref, items)) {
             AttachmentSubject.Items named = (AttachmentSubject.Items) one.subject();
             add(named.first(), named.last(), List.of(one));
         }
-        Map<AttachmentSubject, List<Attachment>> byHeat = repository
+        Map<AttachmentSubject, List<FileAttachment>> byHeat = repository
                 .ofHeats(records.stream().map(record -> AttachmentSubject.Heat.of(record).number()).toList())
                 .stream()
-                .collect(Collectors.groupingBy(Attachment::subject));
+                .collect(Collectors.groupingBy(FileAttachment::subject));
         for (StoredRecord record : records) {
             add(record.first(), record.last(), byHeat.getOrDefault(AttachmentSubject.Heat.of(record), List.of()));
             if (isCertified.test(record)) {
@@ -46,7 +46,7 @@ final class HeldFiles implements FileFacts.OfItems {
         }
     }
 
-    private void add(int first, int last, List<Attachment> attachments) {
+    private void add(int first, int last, List<FileAttachment> attachments) {
         if (!attachments.isEmpty()) {
             attachedFrom.putIfAbsent(first, new ArrayList<>(at(first)));
             attachedFrom.putIfAbsent(last + 1, new ArrayList<>(at(last + 1)));
@@ -54,18 +54,18 @@ final class HeldFiles implements FileFacts.OfItems {
         }
     }
 
-    private List<Attachment> at(int index) {
+    private List<FileAttachment> at(int index) {
         return Objects.requireNonNull(attachedFrom.floorEntry(index)).getValue();
     }
 
     /** Those of any of these items, without their lots. */
-    List<Attachment> attachments(Run.Span items) {
+    List<FileAttachment> attachments(Run.Span items) {
         return Stream.concat(at(items.first()).stream(), attachedFrom.subMap(items.first(), items.last() + 1).values().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
     }
 
-    List<Attachment> ofLot(String id) {
+    List<FileAttachment> ofLot(String id) {
         return byLot.computeIfAbsent(id, repository::ofLot);
     }
 
@@ -81,7 +81,7 @@ final class HeldFiles implements FileFacts.OfItems {
     @Override
     public Set<String> kinds(int index, String lotId) {
         return Stream.concat(
-                        Stream.concat(at(index).stream(), ofLot(lotId).stream()).map(Attachment::kind),
+                        Stream.concat(at(index).stream(), ofLot(lotId).stream()).map(FileAttachment::kind),
                         certified.get(index) ? Stream.of(AttachmentKinds.CERTIFICATE) : Stream.empty())
                 .flatMap(kinds::countedAs)
                 .collect(Collectors.toSet());

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import java.util.stream.Stream;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.chain.merkle.Hash;
@@ -59,7 +59,7 @@ class DossierWriter {
 
     /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
     MakingDossiers.Outcome write(
-            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways, List<Attachment> attachments) {
+            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways, List<FileAttachment> attachments) {
         return new OneCheckpoint(chain)
                 .prove(leaves)
                 .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways, attachments)))
@@ -67,7 +67,7 @@ class DossierWriter {
     }
 
     private MakingDossiers.Outcome pack(
-            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways, List<Attachment> attachments) {
+            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways, List<FileAttachment> attachments) {
         OrganisationId self = who.organisation();
         List<String> texts = new ArrayList<>(
                 proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
@@ -82,7 +82,7 @@ class DossierWriter {
                 .toList();
         opened.forEach(document -> texts.add(document.toString()));
         Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(
-                self, texts, attachments.stream().collect(Collectors.toMap(Attachment::file, Attachment::name, (first, other) -> first)));
+                self, texts, attachments.stream().collect(Collectors.toMap(FileAttachment::file, FileAttachment::name, (first, other) -> first)));
         documents.ifPresent(all -> opened.stream()
                 .map(CanonicalJson::canonical)
                 .forEach(content -> all.put(Hash.over(content).hex(), ItemDossier.Document.of(content))));

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.selection.Pieces;
@@ -90,12 +90,12 @@ public class MakingDossiers {
                 .map(some -> new Pieces.Stretch(some.ref(), some.span()))
                 .toList()));
         way.ifPresent(proof -> leaves.addAll(proof.leaves()));
-        List<Attachment> attachments = items.stream()
+        List<FileAttachment> attachments = items.stream()
                 .flatMap(some -> attachmentReader.ofItems(some.ref(), some.span()).stream())
                 .map(AttachmentRow::attachment)
                 .distinct()
                 .toList();
-        if (attachments.stream().anyMatch(Attachment::isPending)) {
+        if (attachments.stream().anyMatch(FileAttachment::isPending)) {
             return new NotMade("dossier.not-yet");
         }
         attachments.forEach(one -> leaves.add(one.leafIndex()));

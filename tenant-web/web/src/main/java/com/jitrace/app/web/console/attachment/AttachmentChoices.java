@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.attachment;
 
+import java.util.stream.Stream;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.model.SelectItem;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,10 +61,12 @@ public class AttachmentChoices {
         return chosen().filter(AttachmentScope::isOwn).isPresent();
     }
 
+    /** None of several is chosen at first, because a file of the wrong kind may become public. */
     public List<SelectItem> kinds() {
-        return chosen().stream()
+        List<SelectItem> kinds = chosen().stream()
                 .flatMap(scope -> scope.kinds().open().stream().map(id -> new SelectItem(id, scope.kinds().label(id).in(shell.text().language()))))
                 .toList();
+        return kinds.size() == 1 ? kinds : Stream.concat(Stream.of(new SelectItem("", shell.say("console.choose"))), kinds.stream()).toList();
     }
 
     public List<SelectItem> makers() {

@@ -52,6 +52,8 @@ public class AttachmentsPage {
         SentFile file = form.getFile();
         if (!form.namesOneSubject()) {
             return shell.refuseAt("codes", shell.say("attachment.no-subject"));
+        } else if (form.getKind().isEmpty()) {
+            return shell.refuseAt("kind", shell.say("attachment.no-kind"));
         } else if (file == null) {
             return shell.refuseAt("document", shell.say("products.no-file"));
         }

@@ -4,7 +4,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import java.util.Optional;
 import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.supply.attachment.AttachmentRow;
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 
 @Schema(description = "A file on items, a lot or a heat")
 public record AttachmentAnswer(
@@ -22,7 +22,7 @@ public record AttachmentAnswer(
         @Schema(description = "The index of its note in the chain's log, once that is final") Optional<Long> entry,
         Optional<Long> withdrawnAt) {
     static AttachmentAnswer of(AttachmentRow row) {
-        Attachment one = row.attachment();
+        FileAttachment one = row.attachment();
         Optional<AttachmentSubject.Heat> heat = one.subject() instanceof AttachmentSubject.Heat named ? Optional.of(named) : Optional.empty();
         return new AttachmentAnswer(
                 one.id(),

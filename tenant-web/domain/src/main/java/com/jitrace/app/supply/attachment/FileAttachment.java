@@ -13,7 +13,7 @@ import com.jitrace.chain.entry.CanonicalJson;
  * @param leafIndex of its note; 0 while that is pending
  * @param withdrawnAt 0 while it counts
  */
-public record Attachment(
+public record FileAttachment(
         String kind,
         String file,
         String name,
