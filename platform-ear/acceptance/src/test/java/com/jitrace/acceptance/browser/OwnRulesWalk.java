@@ -55,7 +55,7 @@ final class OwnRulesWalk implements AutoCloseable {
             "Shipment: if the product’s “Test pressure” has a value and the country that the goods go to is United States, warn."
         });
 
-        desk.open("products").click(page.locator("[data-testid=product] a").first());
+        desk.open("products").click(page.locator("main a[href*='product.xhtml?id=']").first());
         desk.click("change-product").fill("attribute-x.test-pressure", "24").click("save-product");
         desk.open("rules").click("try");
         assertThat(page.getByTestId("rule-result").first()).containsText("would stop: 24", BrandOffice.SOON);
@@ -99,7 +99,9 @@ final class OwnRulesWalk implements AutoCloseable {
         Assertions.assertThat(page.getByTestId("fact-last.tasting.lab-report").locator("a").evaluate(FILE_LENGTH)).isEqualTo(report.length);
         assertThat(page.getByTestId("item-picture")).hasCount(1);
         page.getByTestId("check-open").click();
-        page.locator("#check-result[data-result=ok]").waitFor();
+        page.locator("#check-result[data-result]").waitFor();
+        Assertions.assertThat(page.locator("[data-step]:not([data-result=ok])").allInnerTexts()).as("steps of the proof that are not passed").isEmpty();
+        assertThat(page.locator("[data-step=facts], [data-step=item-files]")).hasCount(2);
         Desk.shoot(page, "rules-tin");
     }
 
