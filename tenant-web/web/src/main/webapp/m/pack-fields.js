@@ -27,7 +27,13 @@ export const packFields = step =>
 
 /** @param data the FormData */
 export const packValues = (step, data) =>
-  step && Object.fromEntries(step.fields.filter(({ file }) => !file).map(({ name }) => [name, data.get(name)]).filter(([, value]) => value));
+  step &&
+  Object.fromEntries(
+    step.fields
+      .filter(({ file }) => !file)
+      .map(({ name }) => [name, data.get(name)])
+      .filter(([, value]) => value),
+  );
 
 /** The chosen files, which wait on the phone with their scans. They are copied, because a browser may lose the access to a file. */
 export const packFiles = (step, data) =>

@@ -50,7 +50,8 @@ export async function checkFacts({ hex, included, leafHash, sha, unb64 }, { fact
 
   function isRecorded({ name, value }, entry, entries) {
     const { t, sealed } = documents.get(entry.body.doc);
-    const isIt = one => one?.value === value && one.name.startsWith('x.') && name === `last.${one.step.replace(/^x\./, '')}${one.name.slice(1)}`;
+    const isIt = one =>
+      one?.value === value && one.name.startsWith('x.') && name === `last.${one.step.replace(/^x\./, '')}${one.name.slice(1)}`;
     return t === 'step' && sealed.some(hash => isIt(documents.get(hash))) && concernsItem(entry, entries, proof.state.item);
   }
 

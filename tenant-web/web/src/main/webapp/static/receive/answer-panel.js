@@ -53,7 +53,10 @@ function showRecord(record) {
   const files = section.querySelector('[data-files]');
   const links = (record.files ?? []).flatMap(({ label, sha256 }) => [
     ' · ',
-    Object.assign(document.createElement('a'), { href: '/console/partfile?hash=' + sha256, textContent: label[document.documentElement.lang] }),
+    Object.assign(document.createElement('a'), {
+      href: '/console/partfile?hash=' + sha256,
+      textContent: label[document.documentElement.lang],
+    }),
   ]);
   files.querySelector('dd').replaceChildren(...(links.length ? links.slice(1) : [files.dataset.files]));
 }
