@@ -16,13 +16,20 @@ public final class AttachmentForm {
     private String gtin = "";
     private String heat = "";
     private String supplier = "";
+    private String hash = "";
+    private String name = "";
     private @Nullable SentFile file;
+
+    void keep(String storedHash, String fileName) {
+        hash = storedHash;
+        name = fileName;
+    }
 
     boolean namesOneSubject() {
         return Stream.of(codes, lot, heat).filter(text -> !text.isEmpty()).count() == 1;
     }
 
-    AttachmentRequest request(String hash, String name) {
+    AttachmentRequest request() {
         return new AttachmentRequest(
                 0, kind, hash, name, codes.isEmpty() ? List.of() : Selection.Codes.of(codes).typed(), gtin, lot, heat, heat.isEmpty() ? "" : supplier);
     }
@@ -73,6 +80,22 @@ public final class AttachmentForm {
 
     public void setSupplier(@Nullable String supplier) {
         this.supplier = Objects.requireNonNullElse(supplier, "").strip();
+    }
+
+    public String getHash() {
+        return hash;
+    }
+
+    public void setHash(@Nullable String hash) {
+        this.hash = Objects.requireNonNullElse(hash, "");
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = Objects.requireNonNullElse(name, "");
     }
 
     public @Nullable SentFile getFile() {

@@ -48,21 +48,27 @@ public class AttachmentsPage {
         return query -> attachmentReader.page(party, query);
     }
 
+    /** The file is stored first, so that a refused form does not lose it. */
     public @Nullable String attach() throws IOException {
         SentFile file = form.getFile();
-        if (!form.namesOneSubject()) {
-            return shell.refuseAt("codes", shell.say("attachment.no-subject"));
-        } else if (form.getKind().isEmpty()) {
+        if (file != null) {
+            try (InputStream in = file.getInputStream()) {
+                switch (takingFiles.takeDocument(in)) {
+                    case TakingFiles.Taken taken -> form.keep(taken.hash(), file.getName());
+                    case TakingFiles.NotTaken why -> {
+                        return shell.refuseAt("document", shell.say(why.reason(), why.megabytesMax()));
+                    }
+                }
+            }
+        }
+        if (form.getKind().isEmpty()) {
             return shell.refuseAt("kind", shell.say("attachment.no-kind"));
-        } else if (file == null) {
+        } else if (form.getHash().isEmpty()) {
             return shell.refuseAt("document", shell.say("products.no-file"));
+        } else if (!form.namesOneSubject()) {
+            return shell.refuseAt("codes", shell.say("attachment.no-subject"));
         }
-        try (InputStream in = file.getInputStream()) {
-            return switch (takingFiles.takeDocument(in)) {
-                case TakingFiles.Taken taken -> tell(attachmentService.attach(choices.party(), form.request(taken.hash(), file.getName())));
-                case TakingFiles.NotTaken why -> shell.refuseAt("document", shell.say(why.reason(), why.megabytesMax()));
-            };
-        }
+        return tell(attachmentService.attach(choices.party(), form.request()));
     }
 
     private @Nullable String tell(ListOutcome outcome) {
