@@ -43,7 +43,7 @@ class RuleTemplatesIT {
                     .as(pack)
                     .isInstanceOf(ListOutcome.Stored.class);
         }
-        TestRules.publish(admin, brand.admin.get("rules/draft").expect(200).text());
+        TestRules.publish(admin, brand.admin.get("rules/versions/0").expect(200).text());
 
         Batch goods = brand.released(brand.product("Cheese"), 2);
         brand.admin.record(
