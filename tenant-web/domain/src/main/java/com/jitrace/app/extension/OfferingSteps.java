@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import java.util.stream.Collectors;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -35,8 +36,11 @@ public class OfferingSteps {
      */
     public record OfferedStep(String name, Optional<Translated> label, List<PackField> fields) {}
 
-    /** @param label of a business step */
-    public record StoredStep(Optional<Translated> label, List<LabelledValue> values) {}
+    /**
+     * @param label of a business step
+     * @param files their values are hashes
+     */
+    public record StoredStep(Optional<Translated> label, List<LabelledValue> values, List<LabelledValue> files) {}
 
     private final UnitOfWork unitOfWork;
     private final Partnerships partnerships;
@@ -124,11 +128,16 @@ public class OfferingSteps {
                         .flatMap(StepDocument::of)
                         .map(document -> {
                             BrandPacks brand = packs.of(organisations.partyById(event.author()).map(Party::tenant).orElse(self));
+                            Map<Boolean, Map<String, String>> byIsFile = document.values().entrySet().stream()
+                                    .collect(Collectors.partitioningBy(
+                                            one -> brand.field(one.getKey()).filter(PackField::isFile).isPresent(),
+                                            Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
                             return new StoredStep(
                                     Optional.of(document.step())
                                             .filter(step -> !step.equals(event.act()))
                                             .map(step -> Translated.by(reader -> labels.ofStep(brand, step, reader))),
-                                    labels.of(brand, document, language));
+                                    labels.of(brand, new StepDocument(document.step(), byIsFile.getOrDefault(false, Map.of())), language),
+ labels.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
                         });
     }
 }

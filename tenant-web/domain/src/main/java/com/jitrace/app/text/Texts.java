@@ -22,6 +22,7 @@ public final class Texts {
             "monthly",
             "campaigns",
             "cases",
+            "attachments",
             "catalogue",
             "checking",
             "codes",

@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.packfile.Fact;
 import java.util.Set;
 import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Catalogue;
@@ -32,9 +35,11 @@ class ContextFacts {
     private final Lots lots;
     private final ReadModel model;
     private final QueryCache cache;
+    private final FileFacts fileFacts;
 
     @Inject
-    ContextFacts(Catalogue catalogue, Lots lots, ReadModel model, QueryCache cache) {
+    ContextFacts(Catalogue catalogue, Lots lots, ReadModel model, QueryCache cache, FileFacts fileFacts) {
+        this.fileFacts = fileFacts;
         this.catalogue = catalogue;
         this.lots = lots;
         this.model = model;
@@ -79,6 +84,10 @@ class ContextFacts {
                 .filter(region -> !region.equals("*"))
                 .map(region -> region.substring(0, 2))
                 .collect(Collectors.toSet());
+    }
+
+    FileFacts.OfItems files(Session session, OwnRules rules, String ref, Run.Span items) {
+        return rules.uses(Fact.Scope.FILE) ? fileFacts.of(session, rules.file(), ref, items) : FileFacts.NONE;
     }
 
     List<RecallFlag> recalls(Session session) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -144,7 +145,11 @@ public class MovementImporter implements Importer {
     @Override
     public Writer check(FileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Step> read = new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps();
+        List<Step> read = ValueColumns.withFiles(
+                new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps(),
+                check,
+                packs.packsForFiles(),
+                FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)));
         StatedLots stated = new StatedLots(unitOfWork, lots);
         for (Step step : read) {
             if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.Commissioning;
@@ -152,7 +153,7 @@ public class RecordImporter implements Importer {
                         file,
                         assignment,
                         codes,
-                        commissioning.locate(unitOfWork.user().organisation(), codes.values()))
+                        commissioning.locate(unitOfWork.user().organisation(), codes.values()), FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
         // a restarted job finds its own records

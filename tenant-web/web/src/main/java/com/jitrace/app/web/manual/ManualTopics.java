@@ -41,6 +41,7 @@ public final class ManualTopics {
             case "units" -> "guide/brand.md#release-pack-and-ship";
             case "partners", "brands" -> "trace/trade.md#partnerships";
             case "sites", "sell" -> "trace/trade.md#sites";
+            case "attachments" -> "customise/files.md";
             case "lots" -> "trace/trade.md#lots";
             case "zone" -> "trace/trade.md#days-and-time-zones";
             case "pack" -> "trace/packing.md";

@@ -23,6 +23,7 @@ public class Here {
     private static final List<String> KEPT = List.of(
             "id",
             "draft",
+            "party",
             "tab",
             "batch",
             "code",

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.supply.trace.ReadingObservations;
@@ -48,6 +49,11 @@ public class WayView {
                         .flatMap(step -> step.values().stream())
                         .map(one -> " · " + shell.say("packs.labelled", one.label(), one.value()))
                         .collect(Collectors.joining());
+    }
+
+    /** The labels and hashes of a step's files. */
+    List<LabelledValue> files(ItemEvent step) {
+        return packSteps.stored(step, shell.text().language()).map(OfferingSteps.StoredStep::files).orElse(List.of());
     }
 
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */

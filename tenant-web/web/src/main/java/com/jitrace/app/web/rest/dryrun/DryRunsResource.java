@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.dryrun;
 
+import com.jitrace.app.web.rest.attachment.AttachmentParameters;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
+import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
@@ -167,6 +170,18 @@ public class DryRunsResource {
     @Operation(operationId = "trySerialFile", summary = "Try a file of serials")
     public DryRunAnswer serials(@BeanParam SerialParameters said, @BeanParam IgnoredColumns ignored, byte[] file) {
         return answer(ignored.in(SerialImporter.KIND, said.options()), file);
+    }
+
+    @POST
+    @Path("attachments")
+    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 10)
+    @Operation(operationId = "tryAttachmentFile", summary = "Try a sheet of files")
+    public DryRunAnswer attachments(
+            @BeanParam AttachmentParameters said, @BeanParam ArchiveParameter archive, @BeanParam IgnoredColumns ignored, byte[] file) {
+        return answer(ignored.in(AttachmentImporter.KIND, archive.in(said.options())), file);
     }
 
     private DryRunAnswer answer(ImportingAtOnce.FileRequest request, byte[] file) {

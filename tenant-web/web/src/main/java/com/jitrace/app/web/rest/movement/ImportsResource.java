@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.movement;
 
+import jakarta.ws.rs.BeanParam;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import java.time.ZoneId;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.account.Allowed;
@@ -95,13 +98,11 @@ public class ImportsResource {
                     String act,
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
+            @BeanParam ArchiveParameter archive,
             byte[] file) {
-        ImportOutcome outcome = importing.read(
-                Optional.ofNullable(act).orElse(""),
-                file,
-                WrittenTime.zone(zone == null ? "" : zone)
-                        .orElseThrow(() -> Requests.refuse(
-                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
+        ZoneId known = WrittenTime.zone(zone == null ? "" : zone)
+                .orElseThrow(() -> Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
+        ImportOutcome outcome = importing.read(archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)), file);
         return outcome instanceof ImportOutcome.Preview run
                 ? Response.created(address(run.file().id()))
                         .entity(ImportDryRun.of(run))

@@ -1,0 +1,81 @@
+package com.jitrace.app.web.console.attachment;
+
+import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.web.console.list.RowSource;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.annotation.PostConstruct;
+import org.jspecify.annotations.Nullable;
+import jakarta.inject.Named;
+import com.jitrace.app.table.ListOutcome;
+import java.io.InputStream;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import com.jitrace.app.supply.attachment.AttachmentService;
+import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+
+/** Lists, attaches and withdraws files, for the brand of {@code ?party=}. Other pages lead here with {@code code} in the address. */
+@Named
+@RequestScoped
+public class AttachmentsPage {
+    private final AttachmentForm form = new AttachmentForm();
+
+    private final AttachmentService attachmentService;
+    private final AttachmentReader attachmentReader;
+    private final AttachmentChoices choices;
+    private final TakingFiles takingFiles;
+    private final Shell shell;
+
+    @Inject
+    AttachmentsPage(
+            AttachmentService attachmentService, AttachmentReader attachmentReader, AttachmentChoices choices, TakingFiles takingFiles, Shell shell) {
+        this.attachmentService = attachmentService;
+        this.attachmentReader = attachmentReader;
+        this.choices = choices;
+        this.takingFiles = takingFiles;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        form.setCodes(choices.code());
+    }
+
+    public RowSource<AttachmentRow> rows() {
+        String party = choices.party();
+        return query -> attachmentReader.page(party, query);
+    }
+
+    public @Nullable String attach() throws IOException {
+        SentFile file = form.getFile();
+        if (!form.namesOneSubject()) {
+            return shell.refuseAt("codes", shell.say("attachment.no-subject"));
+        } else if (file == null) {
+            return shell.refuseAt("document", shell.say("products.no-file"));
+        }
+        try (InputStream in = file.getInputStream()) {
+            return switch (takingFiles.takeDocument(in)) {
+                case TakingFiles.Taken taken -> tell(attachmentService.attach(choices.party(), form.request(taken.hash(), file.getName())));
+                case TakingFiles.NotTaken why -> shell.refuseAt("document", shell.say(why.reason(), why.megabytesMax()));
+            };
+        }
+    }
+
+    private @Nullable String tell(ListOutcome outcome) {
+        return switch (outcome) {
+            case ListOutcome.Stored stored ->
+                shell.go("attachments?party=" + choices.party(), stored.added() > 0 ? "attachment.attached" : "attachment.known");
+            case ListOutcome.NotStored not -> shell.refuse(not.faults().getFirst().in(shell.text()));
+        };
+    }
+
+    public @Nullable String withdraw(String id) {
+        return attachmentService.withdraw(id) ? shell.go("attachments", "attachment.withdrawn") : shell.refuse(shell.say("attachment.gone"));
+    }
+
+    public AttachmentForm getForm() {
+        return form;
+    }
+}

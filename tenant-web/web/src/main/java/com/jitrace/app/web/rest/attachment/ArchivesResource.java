@@ -1,0 +1,67 @@
+package com.jitrace.app.web.rest.attachment;
+
+import com.jitrace.app.text.Translated;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import jakarta.ws.rs.core.Response;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.ws.rs.POST;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import java.util.List;
+import java.io.InputStream;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.goods.media.ArchiveService;
+import com.jitrace.app.goods.media.ArchiveEntry;
+import com.jitrace.app.organisation.account.Allowed;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.web.rest.Answers;
+import jakarta.ws.rs.core.MediaType;
+
+/** ZIP files whose documents and pictures the cells of a sheet name. */
+@Path("archives")
+@Produces("application/json")
+@RequestScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class ArchivesResource {
+    public record ArchiveAnswer(
+            @Schema(description = "For the parameter archive of an import, within six days") String id, List<ArchivedFile> files) {}
+
+    public record ArchivedFile(
+            String name,
+            @Schema(description = "Of the stored file") Optional<String> sha256,
+            @Schema(description = "Why it was not stored") Optional<String> refusal) {
+        static ArchivedFile of(ArchiveEntry entry) {
+            return new ArchivedFile(
+                    entry.name(), Optional.of(entry.hash()).filter(hash -> !hash.isEmpty()), entry.refusal().map(Translated::english));
+        }
+    }
+
+    @Inject
+    private ArchiveService archiveService;
+
+    @POST
+    @Consumes(MediaType.WILDCARD)
+    @NeedsScope(Scope.CAPTURE)
+    @BodyLimit(mebibytes = 50)
+    @Operation(
+            operationId = "uploadArchive",
+            summary = "Upload a ZIP file of documents and pictures",
+            description = "Up to 500 files. A file that is refused stops only the rows that name it.")
+    @APIResponseSchema(value = ArchiveAnswer.class, responseCode = "201")
+    public Response upload(InputStream upload) {
+        return switch (archiveService.upload(upload)) {
+            case ArchiveService.Stored stored ->
+                Response.status(Response.Status.CREATED)
+                        .entity(new ArchiveAnswer(stored.id(), stored.entries().stream().map(ArchivedFile::of).toList()))
+                        .build();
+            case ArchiveService.Refused refused -> Answers.notImported(refused.why().key(), refused.why());
+        };
+    }
+}
