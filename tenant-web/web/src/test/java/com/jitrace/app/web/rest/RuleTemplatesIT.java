@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.extension.editing.OperandReader;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -43,7 +44,11 @@ class RuleTemplatesIT {
                     .as(pack)
                     .isInstanceOf(ListOutcome.Stored.class);
         }
-        TestRules.publish(admin, brand.admin.get("rules/versions/0").expect(200).text());
+        TestRules.publish(
+                admin,
+                APPLICATION
+                        .as(admin, () -> APPLICATION.the(RuleSetService.class).export(0))
+                        .orElseThrow());
 
         Batch goods = brand.released(brand.product("Cheese"), 2);
         brand.admin.record(
