@@ -53,8 +53,12 @@ public class InstalledPacks {
 
     /** The pack's fields, steps and simple rules for a brand to copy; empty if it has none or fails. */
     public Optional<PackFile> template(String id) {
+        return template(id, DESCRIBED_WITHIN);
+    }
+
+    Optional<PackFile> template(String id, Duration limit) {
         return find(id)
-                .flatMap(pack -> call(pack, "template", DESCRIBED_WITHIN, code -> code.template().map(PackFileReader::readTrusted)))
+                .flatMap(pack -> call(pack, "template", limit, code -> code.template().map(PackFileReader::readTrusted)))
                 .flatMap(template -> template);
     }
 

@@ -145,6 +145,9 @@ class FaultyPacksTest {
 
     private PackRunner.PackFault provoke(String method, Duration limit, Supplier<?> fault) {
         BiConsumer<PackCalls, PackItem> call = CALLS.get(method);
+        if (method.equals("template")) {
+            return provokeByTemplate(limit, fault);
+        }
         boolean atStart = call == null && !method.equals("passport");
         InstalledPacks packs = new InstalledPacks(List.of(pack(method, fault)), runner, atStart ? limit : LONG);
         if (atStart) {
@@ -156,6 +159,13 @@ class FaultyPacksTest {
         } else {
             call.accept(new PackCalls(packs, limit), item(packs));
         }
+        assertThat(runner.faults()).hasSize(1);
+        return runner.faults().getFirst();
+    }
+
+    private PackRunner.PackFault provokeByTemplate(Duration limit, Supplier<?> fault) {
+        InstalledPacks packs = new InstalledPacks(List.of(pack("template", fault)), runner, LONG);
+        assertThat(packs.template("tea", limit)).isEmpty();
         assertThat(runner.faults()).hasSize(1);
         return runner.faults().getFirst();
     }
