@@ -53,7 +53,7 @@ function enveloped(text) {
 export function codeIn(seen) {
   const text = seen.normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/[\p{Pd}\u2212]/gu, '-').trim()
     .replace(SEPARATOR, '|')
-    .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
+    .replace(/^[\x00-\x20'"‘“„<]*(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000[0-9]{2})?|[\x00-\x20'"’”“>.,;。]{1,8}$/g, '');
   const path = text.split(/[?#]/)[0];
   const link = path.match(HIDDEN_CODE_LINK) ?? path.match(ITEM_LINK);
   if (link) return tidy(link[1]);
@@ -66,7 +66,7 @@ export function codeIn(seen) {
 
 /** The name that the label has if it is an adopted serial (docs/spec/codes.md). */
 export function serialIn(seen) {
-  const text = seen.replace(SEPARATOR, '|').replace(/^[\x00-\x20]*(?:\][A-Za-z][0-9A-Za-z])?\|?|[\x00-\x20|]{1,8}$/g, '');
+  const text = seen.replace(SEPARATOR, '|').replace(/^[\x00-\x20]*(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000[0-9]{2})?\|?|[\x00-\x20|]{1,8}$/g, '');
   const named = (gtin, serial) => gtin && serial && `(01)${gtin.trim().padStart(14, '0')}(21)${serial.trim()}`;
   const [, host, rest] = text.match(/^https?:\/\/([^/?#]+)(.*)/i) ?? [];
   if (host) {

@@ -21,13 +21,16 @@ public final class MarketLanguages {
             "LU",
             List.of("de"));
 
+    /** Where the language that most people speak is not that of labels and notices. */
+    private static final Map<String, String> WRITTEN = Map.of("PY", "es", "SN", "fr", "ML", "fr");
+
     private MarketLanguages() {}
 
     /** @param country ISO 3166-1 */
     public static List<Language> of(String country) {
         ULocale likely = ULocale.addLikelySubtags(new ULocale("und_" + country));
         String main = likely.getLanguage().equals("zh") ? "zh-" + likely.getScript() : likely.getLanguage();
-        return Stream.concat(Stream.of(main), FURTHER.getOrDefault(country, List.of()).stream())
+        return Stream.concat(Stream.of(WRITTEN.getOrDefault(country, main)), FURTHER.getOrDefault(country, List.of()).stream())
                 .flatMap(tag -> Language.ofTag(tag).stream())
                 .toList();
     }

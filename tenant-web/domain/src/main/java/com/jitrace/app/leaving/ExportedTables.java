@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.organisation.importing.FileLayoutRepository;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -78,6 +79,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     PassportDraft.EXPORTED_TABLES,
                     PassportPermit.EXPORTED_TABLES,
                     TransportRows.EXPORTED_TABLES,
+                    FileLayoutRepository.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -1,5 +1,6 @@
 package com.jitrace.app.table;
 
+import java.math.MathContext;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -18,6 +19,12 @@ public final class CellFormat {
     private static final int CODE_CHARACTERS_MAX = 255;
     private static final int DAY_SECONDS = 86_400;
     private static final int DAYS_MAX = 2_958_465;
+    private static final int DAYS_FROM_1900_TO_1904 = 1_462;
+
+    /** The numbers of a workbook are 64-bit ones (xsd:double), which end here. A larger exponent would be written out as so many zeros. */
+    private static final int EXPONENT_MAX = 308;
+
+    private static final MathContext SHOWN = new MathContext(IdentifierDoubts.KEPT_DIGITS);
     private static final LocalDateTime DAY_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
 
     private final String code;
@@ -47,6 +54,20 @@ public final class CellFormat {
             case 32, 33, 34, 35, 55, 56 -> new CellFormat("h:m");
             default -> GENERAL;
         };
+    }
+
+    /**
+     * A number cell, rounded to the digits that spreadsheet programs keep. A longer whole number has lost its end, and stays in scientific notation,
+     * so that it is known as {@linkplain Table#isShortened shortened}.
+     */
+    String showStored(BigDecimal stored, boolean from1904) {
+        // judged first, because eleven characters can stand for a thousand million digits
+        long exponent = stored.signum() == 0 ? 0 : (long) stored.precision() - stored.scale() - 1;
+        if (Math.abs(exponent) > EXPONENT_MAX) {
+            throw new IllegalArgumentException("a number with the exponent " + exponent);
+        }
+        BigDecimal number = stored.signum() == 0 ? BigDecimal.ZERO : stored.round(SHOWN).stripTrailingZeros();
+        return exponent >= IdentifierDoubts.KEPT_DIGITS ? number.toString() : show(number, from1904 ? DAYS_FROM_1900_TO_1904 : 0);
     }
 
     /** @param daysLater by how many days the workbook's calendar begins later than the usual one */

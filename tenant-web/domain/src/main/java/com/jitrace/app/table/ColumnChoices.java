@@ -1,39 +1,50 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.stream.Collectors;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What a person or program decided about a file's columns, which are counted from 0. The other columns are recognised by their headers.
  *
  * @param columns by field; -1 for a field that the file does not have
+ * @param answers to questions about a column's values
  */
-public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut) {
+public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, Map<Integer, Answer> answers) {
     public static final ColumnChoices NONE = new ColumnChoices(Map.of(), Set.of());
+
+    /** An answer is stored like a field that the file does not have, which the previous release passes over. */
+    private static final Pattern STORED_ANSWER = Pattern.compile("!([A-Z_]+)!([0-9]+)=-1");
+
+    public enum Answer {
+        /** Its identifiers are meant as they are written. */
+        ACCEPT,
+        /** It is left out, and so are the rows that it marks. */
+        SKIP_ROWS,
+        /** It was left out of an earlier file, which says nothing about the rows that it marks in this one. */
+        LEFT_OUT_BEFORE
+    }
 
     public ColumnChoices {
         columns = Map.copyOf(columns);
         leftOut = Set.copyOf(leftOut);
+        answers = Map.copyOf(answers);
     }
 
-    public static ColumnChoices leavingOut(Table table, List<String> headers) {
-        Set<String> folded = headers.stream().map(Spelling::fold).collect(Collectors.toSet());
-        return new ColumnChoices(
-                Map.of(),
-                IntStream.range(0, table.header().size())
-                        .filter(column -> folded.contains(Spelling.fold(table.name(column))))
-                        .boxed()
-                        .collect(Collectors.toSet()));
+    public ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut) {
+        this(columns, leftOut, Map.of());
+    }
+
+    public boolean has(int column, Answer answer) {
+        return answers.get(column) == answer;
     }
 
     /** The later choices replace what these say about the same fields or columns. */
@@ -46,30 +57,57 @@ public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut) 
         Set<Integer> unused = new HashSet<>(leftOut);
         unused.addAll(later.leftOut);
         unused.removeAll(chosen.values());
-        return new ColumnChoices(chosen, unused);
+        Map<Integer, Answer> answered = new HashMap<>(answers);
+        answered.keySet().removeIf(column -> later.leftOut.contains(column) || later.columns.containsValue(column));
+        answered.putAll(later.answers);
+        return new ColumnChoices(chosen, unused, answered);
+    }
+
+    /** Only the columns that were matched to fields. */
+    public ColumnChoices matches() {
+        Map<String, Integer> matched = new HashMap<>(columns);
+        matched.values().removeIf(column -> column < 0);
+        return new ColumnChoices(matched, Set.of());
+    }
+
+    /** What holds for another file with the same header, whatever its values are. */
+    public ColumnChoices forNextFile() {
+        return new ColumnChoices(
+                matches().columns,
+                leftOut,
+                leftOut.stream()
+                        .collect(Collectors.toMap(
+                                column -> column,
+                                column -> has(column, Answer.SKIP_ROWS) ? Answer.SKIP_ROWS : Answer.LEFT_OUT_BEFORE)));
     }
 
     /** Like {@code code=0;lot=2;=3}, where the last column is left out. */
     public String text() {
-        return Stream.concat(
+        return Stream.of(
                         columns.entrySet().stream()
                                 .map(one ->
                                         URLEncoder.encode(one.getKey(), StandardCharsets.UTF_8) + "=" + one.getValue()),
-                        leftOut.stream().map(column -> "=" + column))
+                        leftOut.stream().map(column -> "=" + column),
+                        answers.entrySet().stream().map(one -> "!" + one.getValue() + "!" + one.getKey() + "=-1"))
+                .flatMap(some -> some)
                 .collect(Collectors.joining(";"));
     }
 
     public static ColumnChoices parse(String text) {
         Map<String, Integer> columns = new HashMap<>();
         Set<Integer> leftOut = new HashSet<>();
+        Map<Integer, Answer> answers = new HashMap<>();
         for (String choice : text.split(";", -1)) {
             String[] parts = choice.split("=", -1);
-            if (choice.startsWith("=")) {
+            Matcher answer = STORED_ANSWER.matcher(choice);
+            if (answer.matches()) {
+                answers.put(Integer.valueOf(answer.group(2)), Answer.valueOf(answer.group(1)));
+            } else if (choice.startsWith("=")) {
                 leftOut.add(Integer.valueOf(parts[1]));
             } else if (!choice.isEmpty()) {
                 columns.put(URLDecoder.decode(parts[0], StandardCharsets.UTF_8), Integer.valueOf(parts[1]));
             }
         }
-        return new ColumnChoices(columns, leftOut);
+        return new ColumnChoices(columns, leftOut, answers);
     }
 }

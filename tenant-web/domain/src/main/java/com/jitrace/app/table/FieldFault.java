@@ -18,7 +18,12 @@ public record FieldFault(int line, String field, Sentence why, String code, Stri
     public static final int VALUE_CHARACTERS_MAX = 100;
 
     public FieldFault {
-        value = value.substring(0, Math.min(value.length(), VALUE_CHARACTERS_MAX));
+        value = cut(value);
+    }
+
+    /** As much of a cell as a fault shows. */
+    public static String cut(String cell) {
+        return cell.substring(0, Math.min(cell.length(), VALUE_CHARACTERS_MAX));
     }
 
     public FieldFault(int line, String field, Sentence why) {

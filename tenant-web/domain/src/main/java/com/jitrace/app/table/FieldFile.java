@@ -1,5 +1,8 @@
 package com.jitrace.app.table;
 
+import java.util.function.UnaryOperator;
+import java.util.HashMap;
+import java.util.BitSet;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,15 +24,24 @@ public final class FieldFile {
 
     /** @param line as a spreadsheet shows it */
     public record FieldRow(FieldFile file, int line, List<String> cells) {
-        /** "" if the field has no column. */
+        /** "" if the field has no column. An identifier comes without the marks that exports add. */
         public String text(String field) {
-            return Table.cell(cells, file.column(field));
+            return text(file.column(field));
+        }
+
+        private String text(int column) {
+            return file.readers.getOrDefault(column, UnaryOperator.identity()).apply(Table.cell(cells, column));
+        }
+
+        /** All cells as {@link #text} reads them. */
+        public List<String> texts() {
+            return IntStream.range(0, cells.size()).mapToObj(this::text).toList();
         }
 
         /** By field. Empty cells are left out, because they change nothing. */
         public Map<String, String> values() {
             Map<String, String> values = new LinkedHashMap<>();
-            file.columns.forEach((field, column) -> values.put(field, Table.cell(cells, column)));
+            file.columns.forEach((field, column) -> values.put(field, text(column)));
             values.values().removeIf(String::isEmpty);
             return values;
         }
@@ -46,7 +58,9 @@ public final class FieldFile {
 
     private final Table table;
     private final List<FileField> fields;
-    private final Set<Integer> leftOut;
+    private final ColumnChoices choices;
+    private final Map<Integer, UnaryOperator<String>> readers = new HashMap<>();
+    private final BitSet skippedLines = new BitSet();
     private final Set<Integer> repeated = new HashSet<>();
     private final Map<String, Integer> columns = new LinkedHashMap<>();
     private final List<FieldFault> faults = new ArrayList<>();
@@ -55,15 +69,21 @@ public final class FieldFile {
     public FieldFile(Table table, List<FileField> fields, ColumnChoices choices) {
         this.table = table;
         this.fields = List.copyOf(fields);
-        this.leftOut = choices.leftOut();
+        this.choices = choices;
         fields.forEach(field -> Optional.ofNullable(choices.columns().get(field.id()))
                 .filter(column -> column >= 0)
                 .ifPresent(column -> columns.put(field.id(), column)));
         for (FileField field : fields) {
-            if (!choices.columns().containsKey(field.id())) {
+            if (!isChosen(field)) {
                 find(field).ifPresent(column -> columns.put(field.id(), column));
             }
+        }
+        for (FileField field : fields) {
+            if (!isChosen(field) && !has(field.id())) {
+                findByTitle(field).ifPresent(column -> columns.put(field.id(), column));
+            }
             if (has(field.id())) {
+                addReader(field);
                 findBrokenCell(field);
             } else if (field.isRequired()) {
                 faults.add(FieldFault.of(field.id(), "import.column-missing", field.id()));
@@ -86,7 +106,50 @@ public final class FieldFile {
                 return Optional.of(filled.getFirst());
             }
         }
-        return field.headers().stream().flatMap(this::undecided).findFirst();
+        List<Integer> called = field.headers().stream().flatMap(this::undecided).toList();
+        // in an ERP's list of serials, "code" is the number of their product
+        boolean firstIsNoCode = field.kind() == ValueKind.CODE
+                && called.size() > 1
+                && ColumnSample.of(table, called.getFirst()).isRepeated();
+        return called.stream()
+                .filter(column -> firstIsNoCode && ColumnSample.of(table, column).tellsRowsApart())
+                .findFirst()
+                .or(() -> called.stream().findFirst());
+    }
+
+    /** A title like "Number" is also what files call the count of their rows. */
+    private Optional<Integer> findByTitle(FileField field) {
+        return undecided(field::isTitled)
+                .filter(column -> field.isRequired() || !ColumnSample.of(table, column).isCounter())
+                .findFirst();
+    }
+
+    private void addReader(FileField field) {
+        int column = column(field.id());
+        if (kindOf(field).isStoredIdentifier() && !choices.has(column, ColumnChoices.Answer.ACCEPT)) {
+            readers.put(column, IdentifierCells.reader(table, column, kindOf(field)));
+        }
+    }
+
+    /** A pack's or a part's own column of serials or lots is known only by its header. */
+    public ValueKind kindOf(FileField field) {
+        return field.kind() == ValueKind.TEXT && Header.SERIAL.or(Header.LOT).test(header(field.id()))
+                ? ValueKind.REFERENCE
+                : field.kind();
+    }
+
+    /** Whether a person or program has said which column it has. */
+    public boolean isChosen(FileField field) {
+        return choices.columns().containsKey(field.id());
+    }
+
+    public ColumnChoices choices() {
+        return choices;
+    }
+
+    /** Takes a line out of the {@link #rows}. */
+    public void skip(int line) {
+        skippedLines.set(line);
     }
 
     private void findBrokenCell(FileField field) {
@@ -104,7 +167,7 @@ public final class FieldFile {
     public Stream<Integer> undecided(Predicate<String> header) {
         return IntStream.range(0, table.header().size())
                 .filter(column -> !columns.containsValue(column)
-                        && !leftOut.contains(column)
+                        && !choices.leftOut().contains(column)
                         && header.test(table.header().get(column)))
                 .boxed();
     }
@@ -167,7 +230,8 @@ public final class FieldFile {
     }
 
     public Stream<FieldRow> rows() {
-        return IntStream.rangeClosed(1, table.rows().size()).mapToObj(this::row);
+        return IntStream.rangeClosed(1, table.rows().size())
+.filter(number -> !skippedLines.get(table.line(number))).mapToObj(this::row);
     }
 
     /** The first below the header is 1. */

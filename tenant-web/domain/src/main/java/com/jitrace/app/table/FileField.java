@@ -1,33 +1,44 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Translated;
-import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
+import com.jitrace.app.text.Spelling;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.List;
+import java.util.HashSet;
 
 /**
  * A meaning that a column of one kind of file can have.
  *
  * @param headers by which its column is recognised; an earlier one wins
+ * @param titles what the console and its exports call it, folded; they count if no column has one of the headers
  * @param typicalCell if present, the first column with such a cell wins among equal headers; otherwise two such columns are a fault
  * @param brokenCell what makes the whole file unusable, because it would pass as a text
  */
 public record FileField(
         String id,
         Translated label,
+        ValueKind kind,
         List<Predicate<String>> headers,
+        Set<String> titles,
         boolean isRequired,
         Optional<Predicate<String>> typicalCell,
         Predicate<String> brokenCell) {
 
     /** Its label is the text {@code table.field.<id>}. */
     public static FileField of(String id, Header... headers) {
-        return of(id, Translated.of("table.field." + id), List.of(headers));
+        return of(id, Translated.of("table.field." + id), List.of(headers)).exportedAs("table.field." + id);
     }
 
+    /** It has the kind of its first {@link Header}. */
     public static FileField of(String id, Translated label, List<Predicate<String>> headers) {
-        return new FileField(id, label, headers, false, Optional.empty(), Table::isError);
+        ValueKind kind = headers.stream()
+                .flatMap(one -> one instanceof Header header ? Stream.of(header.kind()) : Stream.empty())
+                .findFirst()
+                .orElse(ValueKind.TEXT);
+        return new FileField(id, label, kind, headers, Set.of(), false, Optional.empty(), Table::isError);
     }
 
     public static Predicate<String> spelled(String name) {
@@ -35,19 +46,53 @@ public record FileField(
         return header -> !folded.isEmpty() && Spelling.fold(header).equals(folded);
     }
 
+    /** The header that the console's exports write for the text with this key, in any language. */
+    public static Predicate<String> titled(String key) {
+        Translated title = Translated.of(key);
+        return spelled(title.english()).or(spelled(title.chinese()));
+    }
+
+    /** @param key of the title that its column has in a list of the console */
+    public FileField exportedAs(String key) {
+        Translated title = Translated.of(key);
+        Set<String> all = new HashSet<>(titles);
+        all.addAll(List.of(Spelling.fold(title.english()), Spelling.fold(title.chinese())));
+        return new FileField(id, label, kind, headers, Set.copyOf(all), isRequired, typicalCell, brokenCell);
+    }
+
+    /** With a header that counts after the others. */
+    public FileField orCalled(Predicate<String> header) {
+        List<Predicate<String>> all =
+                Stream.concat(headers.stream(), Stream.of(header)).toList();
+        return new FileField(id, label, kind, all, titles, isRequired, typicalCell, brokenCell);
+    }
+
+    public FileField holding(ValueKind other) {
+        return new FileField(id, label, other, headers, titles, isRequired, typicalCell, brokenCell);
+    }
+
     public FileField required() {
-        return new FileField(id, label, headers, true, typicalCell, brokenCell);
+        return new FileField(id, label, kind, headers, titles, true, typicalCell, brokenCell);
     }
 
     public FileField firstWith(Predicate<String> cell) {
-        return new FileField(id, label, headers, isRequired, Optional.of(cell), brokenCell);
+        return new FileField(id, label, kind, headers, titles, isRequired, Optional.of(cell), brokenCell);
     }
 
     public FileField brokenBy(Predicate<String> cell) {
-        return new FileField(id, label, headers, isRequired, typicalCell, cell);
+        return new FileField(id, label, kind, headers, titles, isRequired, typicalCell, cell);
+    }
+
+    /** Whether a row is whole without it, so that its importer leaves out a damaged cell. */
+    public boolean isDispensable() {
+        return !brokenCell.test(Table.NOT_COMPUTED);
     }
 
     public boolean isCalled(String header) {
-        return headers.stream().anyMatch(one -> one.test(header));
+        return headers.stream().anyMatch(one -> one.test(header)) || isTitled(header);
+    }
+
+    boolean isTitled(String header) {
+        return !titles.isEmpty() && titles.contains(Spelling.fold(header));
     }
 }

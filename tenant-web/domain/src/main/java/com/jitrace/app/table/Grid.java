@@ -1,5 +1,6 @@
 package com.jitrace.app.table;
 
+import java.util.stream.Collectors;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Spelling;
 import java.util.AbstractList;
@@ -27,8 +28,7 @@ final class Grid {
     /** A longer cell is neither a column's name nor a key. */
     private static final int SIGN_CHARACTERS_MAX = 2_000;
 
-    private static final Set<String> TOTALS =
-            Set.of("total", "totals", "grandtotal", "sum", "summe", "gesamt", "gesamtergebnis", "totale", "合计", "总计");
+    private static final int LINES_NAMED_MAX = 10;
 
     private static final Pattern SCIENTIFIC = Pattern.compile("([1-9])[.,]([0-9]{7,17})[eE]\\+([0-9]{1,2})");
     private static final Pattern TERMINAL_COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
@@ -173,10 +173,8 @@ final class Grid {
         if (head > 0) {
             note(Sentence.of("table.title", lines.get(head)));
         }
+        dropReportRows(head);
         int end = rows.size();
-        if (end > head + 1 && isTotal(rows.getLast())) {
-            note(Sentence.of("table.total", lines.get(--end)));
-        }
         List<List<String>> body = rows.subList(head + 1, end);
         if (body.size() > kind.rowsMax()) {
             throw new UnreadableTable("table.too-many-rows", kind.rowsMax());
@@ -198,12 +196,48 @@ final class Grid {
                 notes);
     }
 
-    private boolean isTotal(List<String> row) {
-        return !hasKey(row)
-                && row.stream()
-                        .filter(cell -> !cell.isEmpty())
-                        .limit(1)
-                        .anyMatch(cell -> TOTALS.contains(Spelling.fold(cell)));
+    /** Totals, footers, and the header and titles that a report repeats on each page. */
+    private void dropReportRows(int head) {
+        List<Integer> dropped = new ArrayList<>();
+        int kept = head + 1;
+        boolean belowTotal = false;
+        boolean onlyTotals = true;
+        for (int at = head + 1; at < rows.size(); at++) {
+            List<String> row = rows.get(at);
+            boolean total = ReportRows.isTotal(row, rows.get(kept - 1), at == rows.size() - 1);
+            if ((total || ReportRows.isFooter(row, belowTotal) || repeatsHead(row, head)) && !hasKey(row)) {
+                dropped.add(lines.get(at));
+                belowTotal |= total;
+                onlyTotals &= total;
+            } else {
+                belowTotal = false;
+                lines.set(kept, lines.get(at));
+                rows.set(kept++, row);
+            }
+        }
+        rows.subList(kept, rows.size()).clear();
+        lines.subList(kept, lines.size()).clear();
+        if (!dropped.isEmpty()) {
+            note(dropped.size() == 1 && onlyTotals
+                    ? Sentence.of("table.total", dropped.getFirst())
+                    : Sentence.of(
+                            "table.report-rows",
+                            dropped.size(),
+                            dropped.stream()
+                                    .limit(LINES_NAMED_MAX)
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(", ", "", dropped.size() > LINES_NAMED_MAX ? ", …" : ""))));
+        }
+    }
+
+    private boolean repeatsHead(List<String> row, int head) {
+        for (List<String> above : rows.subList(0, head + 1)) {
+            if (row.getFirst().equals(above.getFirst())
+                    && row.subList(0, filled(row)).equals(above.subList(0, filled(above)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int filled(List<String> row) {

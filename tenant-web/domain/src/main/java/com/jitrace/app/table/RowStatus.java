@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** What a column "Status" says about its row. */
 public enum RowStatus {
     GOOD(
-            "ok|good|pass(ed)?|accepted|valid|active|open|released|unrestricted|printed|verified|commissioned|packed|aggregated|shipped|delivered|received|sold|paid|completed?|done|success",
-            "合格|正常|成功|通过|有效|启用|营业中?|已?(完成|放行|激活|打印|装箱|发货|收货|售出?)",
+            "ok|good|pass(ed)?|accepted|valid|active|open|released|unrestricted|printed|verified|commissioned|packed|aggregated|shipped|delivered|received|sold|paid|completed?|done|success|approved|posted|fulfilled|enabled|unused|publish(ed)?",
+            "合格|正常|成功|通过|有效|营业中?|合作中|未(作废|使用|核销|兑换)|已(审核|过账|记账|出库|入库|签收)|已?(启用|完成|放行|激活|打印|装箱|发货|收货|售出?)",
             "io|gut|aktiv|offen|frei(gegeben)?|gedruckt|verpackt|versendet|versandt|geliefert|erhalten|verkauft|bezahlt|abgeschlossen",
             "bon|conforme|actif|(accepte|ouvert|libere|expedie|livre|recu|vendu|paye)e?",
             "(buen|correct|aceptad|activ|abiert|liberad|enviad|entregad|recibid|vendid|pagad)[oa]"),

@@ -29,10 +29,13 @@ public record TableKind(
                 cell -> false);
     }
 
-    /** Reads CSV, tab-separated text or a workbook (XLSX), whatever the file is called. Large files need one of the {@link TableSlots}. */
+    /** Reads CSV, tab-separated text or a workbook (XLSX or XLS), whatever the file is called. Large files need one of the {@link TableSlots}. */
     public Table read(byte[] bytes) throws UnreadableTable {
         if (bytes.length > bytesMax) {
             throw tooLarge();
+        }
+        if (BinaryWorkbook.looksLike(bytes)) {
+            return BinaryWorkbook.read(bytes, this).table();
         }
         return (Spreadsheet.looksLike(bytes) ? Spreadsheet.read(bytes, this) : SeparatedText.read(bytes, this)).table();
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.text;
 
+import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.HashMap;
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.ULocale;
 import java.io.Serializable;
@@ -24,9 +27,27 @@ public record Language(String tag) implements Serializable {
     /** The languages that have every text. */
     public static final List<Language> CONSOLE = List.of(ENGLISH, CHINESE);
 
-    private static final int HEADER_CHARACTERS_MAX = 200;
+    private static final int HEADER_CHARACTERS_MAX = 1_000;
     private static final Pattern TAG = Pattern.compile("(?i)[a-z]{2,3}([-_][a-z]{4})?([-_]([a-z]{2}|[0-9]{3}))?");
+    private static final Pattern ACCEPTED = Pattern.compile("(?i)[\\s\"']*(?<tag>\\*|" + TAG.pattern()
+            + ")(?![a-z0-9])[^;]*(;\\s*q\\s*=\\s*(?<weight>[0-9]*[.,]?[0-9]+))?");
     private static final Set<String> ISO_CODES = Set.copyOf(List.of(ULocale.getISOLanguages()));
+
+    /** Made on first use, because it takes long. */
+    private static final class LanguageNames {
+        static final Map<String, Language> ALL = new HashMap<>();
+
+        static {
+            Stream.concat(ISO_CODES.stream(), Stream.of(ULocale.getAvailableLocales()).map(ULocale::toLanguageTag))
+                    .flatMap(tag -> ofTag(tag).stream())
+                    .distinct()
+                    .sorted(Comparator.comparingInt((Language one) -> one.tag().length()).thenComparing(Language::tag))
+                    .forEach(one -> CONSOLE.forEach(reader -> ALL.putIfAbsent(Spelling.fold(one.nameIn(reader)), one)));
+            ALL.putAll(Map.of("chinese", CHINESE, "中文", CHINESE));
+        }
+
+        private LanguageNames() {}
+    }
 
     /** The language with this tag, like "pt_br". English has one form, and Chinese one for each script. */
     public static Optional<Language> ofTag(String typed) {
@@ -56,16 +77,32 @@ public record Language(String tag) implements Serializable {
         return CONSOLE.stream().filter(one -> one.code().equals(code)).findFirst();
     }
 
-    /** Best first; none for a malformed header. */
-    static Stream<String> acceptedTags(String header) {
-        try {
-            return Locale.LanguageRange.parse(header.substring(0, Math.min(header.length(), HEADER_CHARACTERS_MAX)))
-                    .stream()
-                    .filter(range -> range.getWeight() > 0)
-                    .map(Locale.LanguageRange::getRange);
-        } catch (IllegalArgumentException malformed) {
-            return Stream.empty();
-        }
+    /** The language with this tag, or with this name in a language of the console. */
+    public static Optional<Language> ofTagOrName(String typed) {
+        return ofTag(typed).or(() -> Optional.ofNullable(LanguageNames.ALL.get(Spelling.fold(typed))));
+    }
+
+    /** The ranges of an Accept-Language header in small letters, best first, without variants and extensions. Unreadable entries are left out. */
+    public static Stream<String> acceptedTags(String header) {
+        // some clients write a weight with a decimal comma
+        return Stream.of(header.substring(0, Math.min(header.length(), HEADER_CHARACTERS_MAX))
+                        .split("(?<![=][01]),|,(?![0-9])", -1))
+                .map(ACCEPTED::matcher)
+                .filter(Matcher::lookingAt)
+                .flatMap(Language::ranges)
+                .filter(range -> range.getWeight() > 0)
+                .sorted(Comparator.comparingDouble(Locale.LanguageRange::getWeight).reversed())
+                .map(Locale.LanguageRange::getRange)
+                .distinct();
+    }
+
+    /** With the other tags of its language, such as "he" for "iw". */
+    private static Stream<Locale.LanguageRange> ranges(Matcher entry) {
+        double weight = entry.group("weight") == null
+                ? 1
+                : Math.min(1, Double.parseDouble(entry.group("weight").replace(',', '.')));
+        return Locale.LanguageRange.parse(entry.group("tag").replace('_', '-')).stream()
+                .map(range -> new Locale.LanguageRange(range.getRange(), weight));
     }
 
     /** The value in a database. Released versions stored the console's languages by name. */

@@ -17,8 +17,12 @@ public final class WrittenNumber {
     private static final Pattern GROUPED =
             Pattern.compile("([+-]?[1-9][0-9]{0,2}([.,'’ ])[0-9]{3}(?:\\2[0-9]{3})*)(?:(?!\\2)[.,]([0-9]+))?");
 
-    private static final Pattern METRIC = Pattern.compile("([mk]?)(Ah|Wh|W|V|g|Ω)");
-    private static final Map<String, Integer> POWERS = Map.of("m", -3, "", 0, "k", 3);
+    /** Accountants write a negative number in brackets, or with the sign behind it. */
+    private static final Pattern NEGATIVE =
+            Pattern.compile("[^0-9]*-[^0-9]*[0-9.,' ]*[1-9][^-]*|[^0-9]*\([^0-9]*[0-9.,' ]*[1-9].*|.*[1-9].*-");
+
+    private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]万?) ?(\\p{L}+2?)");
+    private static final String TEN_THOUSAND = "万";
 
     private WrittenNumber() {}
 
@@ -32,6 +36,12 @@ public final class WrittenNumber {
             return List.of();
         }
         String text = withoutUnit(Spelling.plain(typed), Spelling.plain(unit));
+        if (text.endsWith(TEN_THOUSAND)) {
+            return meanings(text.substring(0, text.length() - 1), "").stream()
+                    .limit(1)
+                    .map(number -> number.scaleByPowerOfTen(4))
+                    .toList();
+        }
         List<BigDecimal> meanings = new ArrayList<>();
         if (UNGROUPED.matcher(text).matches()) {
             meanings.add(new BigDecimal(text.replace(',', '.')));
@@ -44,23 +54,30 @@ public final class WrittenNumber {
         return meanings;
     }
 
-    /** The same, but a mass or an electrical value may be written with another prefix: "15000 mAh" is 15 in Ah. */
+    /** The same, but it may be written in another {@link WrittenUnit} of the same kind: "15000 mAh" is 15 in Ah. */
     public static List<BigDecimal> converted(String typed, String unit) {
         List<BigDecimal> plain = meanings(typed, unit);
-        Matcher wanted = METRIC.matcher(Spelling.plain(unit));
-        if (!plain.isEmpty() || !wanted.matches()) {
+        if (!plain.isEmpty() || typed.length() > CHARACTERS_MAX) {
             return plain;
         }
-        return POWERS.entrySet().stream()
-                .flatMap(prefix -> meanings(typed, prefix.getKey() + wanted.group(2)).stream()
-                        .map(number ->
-                                number.scaleByPowerOfTen(prefix.getValue() - POWERS.getOrDefault(wanted.group(1), 0))))
-                .toList();
+        Matcher amount = WITH_UNIT.matcher(Spelling.plain(typed));
+        return amount.matches()
+                ? WrittenUnit.factor(amount.group(2), unit).stream()
+                        .flatMap(factor -> meanings(amount.group(1), "").stream().map(factor::multiply))
+                        .toList()
+                : List.of();
+    }
+
+    /** Also with a currency or unit. */
+    public static boolean isNegative(String typed) {
+        return !typed.isEmpty()
+                && typed.length() <= CHARACTERS_MAX
+                && NEGATIVE.matcher(Spelling.plain(typed)).matches();
     }
 
     /** A number of things, below a thousand million. It has no decimals, so "1,000" and "1.000" are a thousand. */
     public static Optional<Integer> count(String typed) {
-        return meanings(typed, "").reversed().stream()
+        return converted(typed, "").reversed().stream()
                 .map(number -> number.stripTrailingZeros().toPlainString())
                 .filter(digits -> digits.matches("[0-9]{1,9}"))
                 .findFirst()
@@ -69,7 +86,7 @@ public final class WrittenNumber {
 
     private static String withoutUnit(String text, String unit) {
         // "1" is the unit of plain numbers
-        return Stream.of(unit, unit.replace(" ", ""), unit.split(" ", 2)[0])
+        return Stream.concat(Stream.of(unit, unit.replace(" ", ""), unit.split(" ", 2)[0]), WrittenUnit.namesOf(unit))
                 .filter(form -> !form.isEmpty() && !Character.isDigit(form.charAt(0)) && text.endsWith(form))
                 .findFirst()
                 .map(form -> text.substring(0, text.length() - form.length()).strip())

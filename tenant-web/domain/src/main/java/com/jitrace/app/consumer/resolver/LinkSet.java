@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.resolver;
 
+import com.jitrace.app.text.Language;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,14 +75,8 @@ public record LinkSet(List<Level> levels) {
     }
 
     private static List<String> ranges(String languages) {
-        List<String> ranges = new ArrayList<>();
-        try {
-            Locale.LanguageRange.parse(languages.isBlank() ? "*" : languages)
-                    .forEach(range -> ranges.add(range.getRange()));
-        } catch (IllegalArgumentException unreadable) {
-            ranges.add("*");
-        }
-        return ranges;
+        List<String> ranges = Language.acceptedTags(languages).toList();
+        return ranges.isEmpty() ? List.of("*") : ranges;
     }
 
     /** Index of the first preference that the target meets; a language with and without its region is a match. */

@@ -266,7 +266,7 @@ public record Verdict(
         }
 
         Recall in(Texts reader) {
-            return reader.pick(translations.keySet())
+            return reader.pick(translations.keySet(), reason + remedy)
                     .map(translations::get)
                     .map(words -> new Recall(scope, subject, words.reason(), words.remedy()))
                     .orElse(this);

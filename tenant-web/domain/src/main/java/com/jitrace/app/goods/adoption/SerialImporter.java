@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -38,7 +41,7 @@ public class SerialImporter implements Importer {
 
     static final String SERIAL = "serial";
     static final FileField SERIAL_FIELD =
-            FileField.of(SERIAL, Header.SERIAL, Header.CODE, Header.LINK).required();
+            FileField.of(SERIAL, Header.SERIAL, Header.CODE, Header.OTHER_CODE, Header.LINK).holding(ValueKind.NEW_IDENTIFIER).required();
 
     private static final String GTIN = "gtin";
     private static final String WITH_GTIN = "withGtin";
@@ -83,8 +86,12 @@ public class SerialImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return Stream.concat(RowMark.OF_GOODS.stream(), Stream.of(RowMark.MANY, RowMark.WITHDRAWN)).collect(Collectors.toSet());
+    }
+
+    @Override
     public Importer.Writer check(FileCheck check) throws UnreadableTable {
-        check.askAboutStatus();
         Map<String, List<FieldRow>> byGtin = check.wholeRows().stream()
                 .collect(Collectors.groupingBy(
                         row -> gtin(row, check.options()), LinkedHashMap::new, Collectors.toList()));
@@ -145,6 +152,10 @@ public class SerialImporter implements Importer {
                 .stream()
                 .flatMap(taken -> Stream.ofNullable(serials.get(taken.serial())))
                 .forEach(row -> check.fault(row.fault(SERIAL, AdoptingSerials.TAKEN)));
+        rows.stream()
+                .filter(row -> row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))
+                .findFirst()
+                .ifPresent(row -> check.noteOnce(Sentence.of("serials.behind-hash", row.line())));
         serials.forEach((serial, row) -> check.row(
                 row.line(),
                 RowChange.RowEffect.ADD,

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.ReportRows;
+import com.jitrace.app.table.IdentifierCells;
 import com.jitrace.app.table.TextEncoding;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -22,6 +24,7 @@ final class SerialLines {
     private int number = 1;
     private char previous;
     private boolean begun;
+    private String header = "";
 
     /** @param serials gets each with the number of its line; a header and empty lines are left out */
     SerialLines(ObjIntConsumer<String> serials) {
@@ -56,8 +59,12 @@ final class SerialLines {
         String text = line.toString().strip();
         if (COLUMNS.matcher(text).find()) {
             throw new NotAdopted(number, "serials.one-column");
-        } else if (!text.isEmpty() && (begun || !SerialImporter.SERIAL_FIELD.isCalled(text))) {
-            serials.accept(text, number);
+        } else if (ReportRows.isTotal(text) || IdentifierCells.isPlaceholder(text)) {
+            throw new NotAdopted(number, "serials.no-serial", text);
+        } else if (!begun && SerialImporter.SERIAL_FIELD.isCalled(text)) {
+            header = text;
+        } else if (!text.isEmpty() && !text.equals(header)) {
+            serials.accept(IdentifierCells.withoutGuard(text), number);
         }
         begun |= !text.isEmpty();
         line.setLength(0);

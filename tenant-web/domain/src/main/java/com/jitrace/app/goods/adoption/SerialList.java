@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.text.Spelling;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -29,7 +30,7 @@ final class SerialList {
     }
 
     PrintedSerial add(int row, String cell) {
-        SerialRow serial = form.read(right.product().gtin(), row, cell.strip());
+        SerialRow serial = form.read(right.product().gtin(), row, Spelling.plain(cell));
         if (serial.text().length() >= Code.LENGTH
                 && LabelText.code(serial.text()).filter(isIssued).isPresent()) {
             throw new NotAdopted(row, "serials.issued-code");

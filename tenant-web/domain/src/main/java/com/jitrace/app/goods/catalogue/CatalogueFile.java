@@ -27,7 +27,7 @@ final class CatalogueFile {
     private static final int COLUMNS_MAX = 200;
     private static final List<FileField> FIELDS = List.of(
             FileField.of("gtin", Header.GTIN).required(),
-            FileField.of("name", Header.NAME, Header.PRODUCT_NAME).required(),
+            FileField.of("name", Header.NAME, Header.PRODUCT_NAME, Header.ARTICLE_NAME).exportedAs("fact.product").required(),
             FileField.of("description", Header.DESCRIPTION));
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
     private static final TableKind KIND = new TableKind(
@@ -56,8 +56,9 @@ final class CatalogueFile {
         this.prefixes = prefixes;
     }
 
-    static Table table(byte[] bytes) throws UnreadableTable {
-        return ShopExport.read(bytes, KIND);
+    /** @param prefixes the brand's GS1 company prefixes */
+    static Table table(byte[] bytes, String prefixes) throws UnreadableTable {
+        return ShopExport.read(bytes, KIND, prefixes);
     }
 
     /** Each header in the form of an attribute is a field too, so that a mistyped one is a fault. */
@@ -76,10 +77,6 @@ final class CatalogueFile {
 
     /** Those without a fault. */
     List<Row> rows() {
-        // a web shop's status says only whether the shop shows the product
-        if (!check.file().table().notes().contains(Sentence.of("table.shop"))) {
-            check.askAboutStatus();
-        }
         List<Row> rows =
                 check.wholeRows().stream().flatMap(row -> read(row).stream()).toList();
         rows.stream()

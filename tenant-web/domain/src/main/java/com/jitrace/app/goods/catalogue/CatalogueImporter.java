@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -45,12 +48,18 @@ public class CatalogueImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return CatalogueFile.table(bytes);
+        return CatalogueFile.table(bytes, checks.prefixes());
     }
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
         return CatalogueFile.fields(table, productFields.offered());
+    }
+
+    /** A web shop's status says only whether the shop shows the product. */
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return file.table().notes().contains(Sentence.of("table.shop")) ? Set.of() : RowMark.OF_DESCRIPTIONS;
     }
 
     @Override

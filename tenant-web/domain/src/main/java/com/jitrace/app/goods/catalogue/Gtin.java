@@ -11,6 +11,9 @@ public record Gtin(String value) {
     private static final Pattern DIGITS = Pattern.compile("[0-9]{8}|[0-9]{12,14}");
     private static final Pattern THOUSANDS = Pattern.compile("[0-9]{1,3}([.,'’])[0-9]{3}(?:\\1[0-9]{3}){1,3}");
 
+    /** The GS1 prefixes 02, 04 and 20 to 29, for restricted circulation. */
+    private static final Pattern IN_STORE = Pattern.compile("0(2|0[24])");
+
     public Gtin {
         if (value.length() != 14 || !DIGITS.matcher(value).matches() || !checkDigitFits(value)) {
             throw new IllegalArgumentException("not a GTIN of 14 digits with its check digit: " + value);
@@ -62,6 +65,16 @@ public record Gtin(String value) {
             }
         }
         return false;
+    }
+
+    /** Whether a cell has the GTIN of another product. That of a case of this one is none, nor is a number that a shop gives out itself. */
+    public boolean isContradictedBy(String cell) {
+        return !cell.isEmpty()
+                && !cell.equals(value)
+                && read(cell)
+                        .filter(other -> !other.value.regionMatches(1, value, 1, 12))
+                        .filter(other -> !IN_STORE.matcher(other.value).lookingAt())
+                        .isPresent();
     }
 
     private static boolean checkDigitFits(String digits) {

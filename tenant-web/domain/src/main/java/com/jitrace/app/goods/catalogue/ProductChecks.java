@@ -65,7 +65,7 @@ class ProductChecks {
         return new CatalogueFile(check, known, fields.checker(), prefixes()).rows();
     }
 
-    private String prefixes() {
+    String prefixes() {
         return organisations
                 .find(unitOfWork.user().organisation())
                 .map(Organisation::prefixes)

@@ -132,7 +132,7 @@ public record ProductData(
 
     /** What this reader reads. */
     public Translation words(Texts reader) {
-        return reader.pick(translations.keySet())
+        return reader.pick(translations.keySet(), name + description)
                 .map(translations::get)
                 .orElse(Translation.NONE)
                 .or(new Translation(name, description, signs));

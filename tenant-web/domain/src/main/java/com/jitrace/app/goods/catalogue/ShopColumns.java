@@ -22,7 +22,7 @@ final class ShopColumns {
     static final String UNIT = "measure";
     static final String PICTURES = "pictures";
     static final List<FileField> FIELDS = Stream.of(
-                    FileField.of(SKU, Header.SKU),
+                    FileField.of(SKU, Header.SKU, Header.ARTICLE_NUMBER),
                     FileField.of(UNIT, Header.MEASURE),
                     FileField.of(PICTURES, Header.PICTURES))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))

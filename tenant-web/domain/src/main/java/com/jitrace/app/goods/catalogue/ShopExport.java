@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -25,7 +26,7 @@ import org.jsoup.nodes.Element;
 final class ShopExport {
     private static final Set<String> HANDLES = Set.of("handle", "urlhandle");
     private static final String WOOCOMMERCE_BARCODE = "gtinupceanorisbn";
-    private static final Set<String> BARCODES = Set.of("variantbarcode", "barcode", WOOCOMMERCE_BARCODE);
+    private static final Set<String> BARCODES = Set.of("variantbarcode", "variantbarcodes", "barcode", "barcodes", WOOCOMMERCE_BARCODE);
     private static final Set<String> NAMES = Set.of("title", "name");
     private static final Set<String> DESCRIPTIONS = Set.of("bodyhtml", "description");
     private static final List<String> OPTIONS = List.of("option1value", "option2value", "option3value");
@@ -41,6 +42,10 @@ final class ShopExport {
     private static final Pattern TAG =
             Pattern.compile("</(p|div|li|b|strong|em|span|h[1-6])>|<br ?/?>", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern BETWEEN_BARCODES = Pattern.compile("\\s*[;|\\n]\\s*|,\\s*(?=[A-Za-z]|[0-9]{8})");
+    private static final Pattern BARCODE_TYPE = Pattern.compile("^'?[A-Za-z][-\\w]{0,15}:\\s*");
+
+    private final String prefixes;
     private final Table table;
     private final int handle;
     private final int barcode;
@@ -52,7 +57,8 @@ final class ShopExport {
     private final List<Integer> options;
     private final Map<String, String> plainTexts = new HashMap<>();
 
-    private ShopExport(Table table) {
+    private ShopExport(Table table, String prefixes) {
+        this.prefixes = prefixes;
         this.table = table;
         handle = column(table, HANDLES);
         barcode = column(table, BARCODES);
@@ -65,36 +71,42 @@ final class ShopExport {
     }
 
     /** Any other table stays as it is. An export may be larger than other catalogues, because it has HTML and a row for each picture. */
-    static Table read(byte[] bytes, TableKind kind) throws UnreadableTable {
+    static Table read(byte[] bytes, TableKind kind, String prefixes) throws UnreadableTable {
         try {
             Table table = kind.read(bytes);
-            return asCatalogue(table).orElse(table);
+            return asCatalogue(table, prefixes).orElse(table);
         } catch (UnreadableTable refusal) {
             if (!FAULTS_OF_SIZE.contains(refusal.fault().code())) {
                 throw refusal;
             }
-            return readLarge(bytes, kind)
+            return readLarge(bytes, kind, prefixes)
                     .filter(table -> table.rows().size() <= kind.rowsMax())
                     .orElseThrow(() -> refusal);
         }
     }
 
-    private static Optional<Table> readLarge(byte[] bytes, TableKind kind) {
+    private static Optional<Table> readLarge(byte[] bytes, TableKind kind, String prefixes) {
         try {
             return asCatalogue(
                     new TableKind(TableKind.BYTES_MAX, ROWS_MAX, kind.columnsMax(), kind.isColumn(), kind.isKey())
-                            .read(bytes));
+                            .read(bytes), prefixes);
         } catch (UnreadableTable noExportEither) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Table> asCatalogue(Table table) {
-        ShopExport export = new ShopExport(table);
+    private static Optional<Table> asCatalogue(Table table, String prefixes) throws UnreadableTable {
+        ShopExport export = new ShopExport(table, prefixes);
         boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
-        return known && export.barcode >= 0 && export.name >= 0 && table.hasValues(export.barcode)
-                ? Optional.of(export.catalogue())
-                : Optional.empty();
+        if (!known || export.barcode < 0 || export.name < 0) {
+            return Optional.empty();
+        } else if (table.hasValues(export.barcode)) {
+            return Optional.of(export.catalogue());
+        } else if (IntStream.range(0, table.header().size())
+                .noneMatch(column -> Header.GTIN.test(table.name(column)) && table.hasValues(column))) {
+            throw new UnreadableTable("table.shop-no-barcodes", table.name(export.barcode));
+        }
+        return Optional.empty();
     }
 
     static boolean isHeader(String text) {
@@ -123,7 +135,7 @@ final class ShopExport {
             if (row.size() != table.header().size()) {
                 rows.add(row); // the check names it
                 lines.add(table.line(number));
-            } else if (!row.get(barcode).isEmpty()) {
+            } else if (!gtin(row.get(barcode)).isEmpty()) {
                 String product = Table.cell(row, handle);
                 rows.add(variant(
                         row,
@@ -172,6 +184,7 @@ final class ShopExport {
                         .limit(2)
                         .count()
                 > 1;
+        cells.set(barcode, gtin(row.get(barcode)));
         String title = ownOrFirst(row, product, name);
         cells.set(name, several && !optionsOf(row).isEmpty() ? title + ", " + optionsOf(row) : title);
         if (description >= 0) {
@@ -186,6 +199,22 @@ final class ShopExport {
             cells.set(variantPicture, "");
         }
         return cells;
+    }
+
+    /** Shopify lists a variant's barcodes like "ean:…; upc:…". The brand's own comes first; "" if all are of other types, such as ASINs. */
+    private String gtin(String cell) {
+        List<String> numbers = BETWEEN_BARCODES
+                .splitAsStream(cell)
+                .map(one -> BARCODE_TYPE.matcher(one).replaceFirst(""))
+                .filter(number -> cell.indexOf(':') < 0 || number.matches("[-0-9 .,E+']+"))
+                .toList();
+        return Stream.of(
+                        numbers.stream().filter(one -> Gtin.read(one).filter(gtin -> gtin.isUnder(prefixes)).isPresent()),
+                        numbers.stream().filter(one -> Gtin.read(one).isPresent()),
+                        numbers.stream())
+                .flatMap(some -> some)
+                .findFirst()
+                .orElse("");
     }
 
     /** The variant's own picture, then those of its product that do not show another variant. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.translation.BrandPhrase;
 import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.organisation.account.Role;
@@ -82,6 +84,11 @@ public class TranslationImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
+    }
+
+    @Override
     public Writer check(FileCheck check) {
         unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), session -> draft(session, check));
         String party = organisations.brandParty(unitOfWork.user().organisation());
@@ -112,7 +119,7 @@ public class TranslationImporter implements Importer {
         PhraseBook stored = BrandPhrases.read(
                 session, rows.stream().map(row -> row.text("original")).toList());
         for (FieldRow row : rows) {
-            Optional<Language> language = Language.ofTag(row.text("language"));
+            Optional<Language> language = Language.ofTagOrName(row.text("language"));
             boolean ofProduct =
                     !(row.text("gtin") + row.text("name") + row.text("description") + row.text("signs")).isEmpty();
             String subject =
@@ -128,7 +135,7 @@ public class TranslationImporter implements Importer {
             } else if (ofProduct) {
                 addProduct(session, check, row, language.get(), draft);
             } else {
-                addPhrase(check, row, stored, draft);
+                addPhrase(check, row, language.get(), stored, draft);
             }
         }
         if (draft.sheets().size() > CatalogueFile.ROWS_MAX) {
@@ -137,8 +144,8 @@ public class TranslationImporter implements Importer {
         return draft;
     }
 
-    private static void addPhrase(FileCheck check, FieldRow row, PhraseBook stored, Draft draft) {
-        BrandPhrase phrase = new BrandPhrase(row.text("original"), row.text("language"), row.text("translation"));
+    private static void addPhrase(FileCheck check, FieldRow row, Language language, PhraseBook stored, Draft draft) {
+        BrandPhrase phrase = new BrandPhrase(row.text("original"), language.tag(), row.text("translation"));
         phrase.faults().forEach(fault -> check.fault(fault.inLine(row.line())));
         String before = stored.of(phrase.original()).getOrDefault(phrase.language(), "");
         String after = phrase.translation().isEmpty() ? before : phrase.translation();

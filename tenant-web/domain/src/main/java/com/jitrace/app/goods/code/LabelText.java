@@ -33,9 +33,9 @@ public record LabelText(
     private static final int CHARACTERS_MAX = 2_000;
     private static final int GTIN_DIGITS = 14;
 
-    /** Quotes, and the symbology identifier of ISO/IEC 15424. */
+    /** Quotes, the symbology identifier of ISO/IEC 15424, and the mark of an encoding (ECI). */
     private static final Pattern WRAPPING =
-            Pattern.compile("^[\\x00-\\x20'\"‘“„<]*+(?:][A-Za-z][0-9A-Za-z])?|[\\x00-\\x20'\"’”“>.,;。]{1,8}$");
+            Pattern.compile("^[\\x00-\\x20'\"‘“„<]*+(?:][A-Za-z][0-9A-Za-z])?(?:\\\\0000[0-9]{2})?|[\\x00-\\x20'\"’”“>.,;。]{1,8}$");
 
     private static final Pattern SEPARATOR =
             Pattern.compile("(?i)[<{\\[](?:GS|RS|EOT|FNC1)[>}\\]]|[\\x1d\\x1e\\x04␝␞␄|~^]");
@@ -53,7 +53,7 @@ public record LabelText(
     private static final Pattern SSCC = Pattern.compile("(?:00)?([0-9]{18})");
 
     private static final Pattern SCANNER_FRAME =
-            Pattern.compile("^[\\x00-\\x20]*+(?:][A-Za-z][0-9A-Za-z])?\\|?|[\\x00-\\x20|]{1,8}$");
+            Pattern.compile("^[\\x00-\\x20]*+(?:][A-Za-z][0-9A-Za-z])?(?:\\\\0000[0-9]{2})?\\|?|[\\x00-\\x20|]{1,8}$");
     private static final Pattern WEB_LINK = Pattern.compile("(?i)https?://([^/?#]+)(.*)");
     private static final Pattern SGTIN_URN =
             Pattern.compile("urn:epc:id:sgtin:(?=[0-9.]{14}\\.)([0-9]{4,12})\\.([0-9])([0-9]*)\\.(.+)");
@@ -184,13 +184,13 @@ public record LabelText(
                 : month + "-" + date.group(4);
     }
 
-    /** The text as a serial that JiTrace did not make, in which nothing may be tidied. Empty for several labels. */
+    /** The text as a serial that JiTrace did not make, in which only the widths of characters may be tidied. Empty for several labels. */
     public static Optional<PrintedSerial> printed(String seen) {
         if (seen.length() > CHARACTERS_MAX || seen.indexOf("://") != seen.lastIndexOf("://")) {
             return Optional.empty();
         }
         String text =
-                SCANNER_FRAME.matcher(SEPARATOR.matcher(seen).replaceAll("|")).replaceAll("");
+                SCANNER_FRAME.matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|")).replaceAll("");
         Matcher link = WEB_LINK.matcher(text);
         Matcher urn = SGTIN_URN.matcher(text);
         if (link.matches()) {
@@ -210,6 +210,16 @@ public record LabelText(
                         elements.get(LabelElements.GTIN).strip(),
                         elements.get(LabelElements.SERIAL).strip())
                 : PrintedSerial.of("", LabelElements.makersMark(text));
+    }
+
+    /** The same without quotes, a caption and blanks. These can belong to a serial, so look it up only if the text as it is names nothing. */
+    static Optional<PrintedSerial> tidied(String seen) {
+        if (seen.length() > CHARACTERS_MAX) {
+            return Optional.empty();
+        }
+        String bare = WRAPPING.matcher(Spelling.plain(seen).replace('`', '\'')).replaceAll("");
+        String tidy = CAPTION.matcher(bare).replaceFirst("").replace(" ", "");
+        return tidy.equals(seen) ? Optional.empty() : printed(tidy);
     }
 
     private static Optional<PrintedSerial> besideGtin(String gtin, String serial) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
+import java.util.stream.Stream;
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
@@ -69,6 +71,7 @@ final class ImportCheck {
     private final TillColumns till;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private final Map<String, String> plain = new HashMap<>();
+    private final Map<String, String> inOtherCase = new HashMap<>();
     private final Set<String> ambiguous = new HashSet<>();
     private int suggestedCodes;
 
@@ -91,13 +94,17 @@ final class ImportCheck {
         Map<Code, IssuedItem> located = new HashMap<>(codes.locate(labels.stream()
                 .flatMap(label -> Code.read(label.serial()).stream())
                 .toList()));
-        List<String> unread = IntStream.range(0, rows.size())
+        List<FieldRow> others = IntStream.range(0, rows.size())
                 .filter(at -> Code.read(labels.get(at).serial())
                         .filter(located::containsKey)
                         .isEmpty())
-                .mapToObj(at -> rows.get(at).text(MovementColumns.CODE))
+                .mapToObj(rows::get)
                 .toList();
-        plain.putAll(codes.translate(unread));
+        List<String> unread =
+                others.stream().map(row -> row.text(MovementColumns.CODE)).toList();
+        plain.putAll(codes.translate(Stream.concat(unread.stream(), others.stream().flatMap(row -> withGtin(row).stream()))
+                .toList()));
+        inOtherCase.putAll(inOtherCase(unread));
         ambiguous.addAll(codes.ambiguous(
                 unread.stream().filter(text -> !plain.containsKey(text)).toList()));
         located.putAll(codes.locate(plain.values().stream()
@@ -118,6 +125,27 @@ final class ImportCheck {
         return steps;
     }
 
+    /** Products can have the same serial, and the row's GTIN then says which is meant. */
+    private static Optional<String> withGtin(FieldRow row) {
+        return Gtin.read(row.text(StatedGoods.GTIN.id()))
+                .map(gtin -> "(01)" + gtin + "(21)" + row.text(MovementColumns.CODE));
+    }
+
+    /** For some unknown texts, the adopted serial that differs only in its capitals. It is not taken, because it may be another item's. */
+    private Map<String, String> inOtherCase(List<String> unread) {
+        Map<String, String> typedByVariant = new HashMap<>();
+        unread.stream()
+                .filter(text -> !plain.containsKey(text) && !SelectedItems.isUnit(text))
+                .limit(SUGGESTED_CODES_MAX)
+                .forEach(text -> Stream.of(text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT))
+                        .forEach(variant -> typedByVariant.put(variant, text)));
+        Map<String, String> found = new HashMap<>();
+        codes.translate(List.copyOf(typedByVariant.keySet()))
+                .keySet()
+                .forEach(serial -> found.put(typedByVariant.get(serial), serial));
+        return found;
+    }
+
     private boolean isMeant(FieldRow row) {
         Optional<FieldFault> fault = row.isWhole()
                 ? till.fault(row)
@@ -128,7 +156,7 @@ final class ImportCheck {
                         .withValue(String.join(",", row.cells()))
                         .withSuggestion(header));
         fault.ifPresent(check::fault);
-        return fault.isEmpty();
+        return !check.hasFault(row.line());
     }
 
     /** For a return, "damaged" or "cancelled" is its reason. */
@@ -138,7 +166,7 @@ final class ImportCheck {
         if (status == RowStatus.BAD && act != TableAct.RETURN && act != TableAct.PARTNER_RETURN) {
             return Optional.of(MovementProblem.STATUS.in(row, field));
         }
-        if (status != RowStatus.GOOD) {
+        if (status != RowStatus.GOOD && !check.hasFault(row.line())) {
             check.note(Sentence.of("table.status-taken", typed));
         }
         return Optional.empty();
@@ -149,9 +177,12 @@ final class ImportCheck {
         if (!OF_ITEMS.contains(act) && SelectedItems.isUnit(plain.getOrDefault(typed, typed))) {
             return Optional.of(unit(typed)).filter(unit -> isFirst(row, unit)).map(Selection.Found::ofUnit);
         }
-        Optional<Code> code = Code.read(plain.getOrDefault(typed, label.serial()));
-        if (ambiguous.contains(typed)) {
+        Optional<String> byGtin = plain.isEmpty() ? Optional.empty() : withGtin(row).map(plain::get);
+        Optional<Code> code = Code.read(byGtin.orElse(plain.getOrDefault(typed, label.serial())));
+        if (byGtin.isEmpty() && ambiguous.contains(typed)) {
             check.fault(row.fault(MovementColumns.CODE, "capture.ambiguous").withCode("CODE_AMBIGUOUS"));
+        } else if (code.isEmpty() && inOtherCase.containsKey(typed)) {
+            check.fault(MovementProblem.inOtherCase(row, inOtherCase.get(typed)));
         } else if (code.isEmpty()) {
             check.fault(
                     typed.isEmpty()
@@ -160,7 +191,11 @@ final class ImportCheck {
         } else if (isFirst(row, code.get().value()) && !located.containsKey(code.get())) {
             check.fault(MovementProblem.CODE_UNKNOWN.in(row, MovementColumns.CODE));
         }
-        return code.map(located::get).map(Selection.Found::of);
+        Optional<IssuedItem> item = code.map(located::get);
+        item.filter(any -> byGtin.isEmpty())
+                .flatMap(one -> StatedGoods.otherGtin(row, one))
+                .ifPresent(check::fault);
+        return item.map(Selection.Found::of);
     }
 
     private static String unit(String typed) {
@@ -204,7 +239,7 @@ final class ImportCheck {
                 .filter(PARTY.asMatchPredicate())
                 .or(() -> partners.party(goods, row.text(MovementColumns.TO)));
         if (party.isEmpty()) {
-            check.fault(MovementProblem.ADDRESSEE.in(row, MovementColumns.TO));
+            check.fault(MovementProblem.addressee(row));
         }
         return party;
     }

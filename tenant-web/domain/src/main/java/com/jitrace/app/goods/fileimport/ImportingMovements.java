@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -42,14 +43,18 @@ public class ImportingMovements {
 
     /** @param zone of the times that name none */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone) {
+        return read(act, bytes, zone, NamedChoices.NONE);
+    }
+
+    public ImportOutcome read(String act, byte[] bytes, ZoneId zone, NamedChoices choices) {
         try {
             return files.look(
-                    files.upload(MovementImporter.KIND, bytes, MovementImporter.options(act, zone)),
+                    files.upload(MovementImporter.KIND, bytes, MovementImporter.options(act, zone), choices),
                     FileCheck.Window.NONE);
         } catch (UnreadableTable e) {
             return new ImportOutcome.Refused(
                     switch (e.fault().code()) {
-                        case "movements.no-act" -> e.fault();
+                        case "movements.no-act", "table.match-bad" -> e.fault();
                         case "table.too-large" -> e.fault().withCode("movements.too-large");
                         default -> e.fault().withCode("movements.no-file");
                     });

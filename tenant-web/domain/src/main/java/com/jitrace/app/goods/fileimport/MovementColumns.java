@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.fileimport;
 
+import java.util.Set;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.TableAct;
@@ -38,7 +41,7 @@ final class MovementColumns {
 
     // lists of codes have a running number called "item", and tills write day and time apart
     private static final List<FileField> OF_EACH_ACT = List.of(
-            field(CODE, Header.CODE, Header.SERIAL, Header.LINK, Header.ITEM, Header.CHILD, Header.SSCC)
+            field(CODE, Header.CODE, Header.SERIAL, Header.LINK, Header.ITEM, Header.CHILD, Header.SSCC, Header.OTHER_CODE)
                     .firstWith(MovementColumns::namesGoods),
             field(REGION, Header.REGION),
             field(CITY, Header.CITY).brokenBy(Table::isError),
@@ -46,7 +49,9 @@ final class MovementColumns {
             field(AT, Header.TIME, Header.TIME_OF_SALE).firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
             field(STATUS, Header.STATUS),
             field(CANCELLED, Header.REJECTED));
-    private static final FileField ADDRESSEE = field(TO, Header.ADDRESSEE, Header.PARTNER, Header.SHIP_TO);
+    private static final FileField ADDRESSEE = field(TO, Header.ADDRESSEE, Header.PARTNER, Header.SHIP_TO, Header.CUSTOMER, Header.DEALER_NAME, Header.DISTRIBUTOR)
+            // that word alone also counts rows
+            .orCalled(Header.PARTNER_NUMBER.and(FileField.spelled("编号").negate()));
     private static final FileField TARGET = field(INTO, Header.PARENT, Header.CASE, Header.PALLET);
     private static final FileField LOT = field(ReleaseColumns.LOT, Header.LOT);
 
@@ -68,6 +73,7 @@ final class MovementColumns {
                         Translated.of("table.field." + id),
                         Stream.concat(Stream.of(FileField.spelled(id)), Stream.of(headers))
                                 .toList())
+                .exportedAs("table.field." + id)
                 .firstWith(cell -> !cell.isEmpty())
                 .brokenBy(Table.NOT_COMPUTED::equals);
     }
@@ -76,8 +82,10 @@ final class MovementColumns {
         List<FileField> fields = new ArrayList<>(OF_EACH_ACT);
         if (act != TableAct.PACK && table.header().stream().noneMatch(fields.getFirst()::isCalled)) {
             // a warehouse's list has only the numbers of cases or pallets
-            fields.set(0, field(CODE, Header.CASE, Header.PALLET));
+            FileField ofUnits = field(CODE, Header.CASE, Header.PALLET);
+            fields.set(0, ofUnits.orCalled(header -> isBarcodeOfItems(table, header)));
         }
+        fields.replaceAll(field -> field.id().equals(AT) ? withDayOf(act, field) : field);
         if (IntStream.range(0, table.header().size())
                 .anyMatch(column -> Header.TIME.or(Header.TIME_OF_SALE).test(table.name(column))
                         && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
@@ -89,7 +97,7 @@ final class MovementColumns {
                         List.of(
                                 ADDRESSEE,
                                 field(ORDER, Header.ORDER).brokenBy(cell -> false),
-                                field(DESPATCH, Header.DESPATCH).brokenBy(cell -> false));
+                                field(DESPATCH, Header.DESPATCH, Header.DOCUMENT_NUMBER).brokenBy(cell -> false));
                     case PACK -> List.of(TARGET);
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), DayColumns.FIELDS.stream())
@@ -98,7 +106,38 @@ final class MovementColumns {
                     case STEP -> List.of(field(STEP, Header.STEP));
                     case RECEIVE, PARTNER_RETURN -> List.<FileField>of();
                 });
+        fields.add(StatedGoods.GTIN);
+        if (act != TableAct.RELEASE) {
+            fields.add(LOT.brokenBy(cell -> false));
+        }
         return fields;
+    }
+
+    /** ERPs also call the code of an item its barcode. */
+    private static boolean isBarcodeOfItems(Table table, String header) {
+        return Header.GTIN.test(header)
+                && table.cells(table.header().indexOf(header))
+                        .anyMatch(cell -> !cell.isEmpty() && Gtin.read(cell).isEmpty());
+    }
+
+    private static FileField withDayOf(TableAct act, FileField time) {
+        return switch (act) {
+            case SHIP, PARTNER_TRANSFER -> time.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE);
+            case RECEIVE -> time.orCalled(Header.TIME_OF_RECEIPT).orCalled(Header.DOCUMENT_DATE);
+            case RETURN, PARTNER_RETURN -> time.orCalled(Header.TIME_OF_RETURN).orCalled(Header.DOCUMENT_DATE);
+            case SELL, PARTNER_SALE -> time.orCalled(Header.DOCUMENT_DATE);
+            case RELEASE, PACK, STEP -> time;
+        };
+    }
+
+    /** Goods come back because they are cancelled, rejected or expired, and a pack's step may be about any of that. */
+    static Set<RowMark> marks(TableAct act) {
+        return switch (act) {
+            case RETURN, PARTNER_RETURN, STEP -> Set.of(RowMark.VOIDED);
+            case RECEIVE -> Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.NEGATIVE);
+            case RELEASE, PACK, SHIP, PARTNER_TRANSFER, SELL, PARTNER_SALE ->
+                Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.REJECTED, RowMark.RETURNED, RowMark.EXPIRED, RowMark.NEGATIVE);
+        };
     }
 
     /** The field that a program names by its id, or by a header that means it. */

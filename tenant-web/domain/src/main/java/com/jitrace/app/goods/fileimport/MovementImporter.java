@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -142,6 +143,11 @@ public class MovementImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return MovementColumns.marks(act(options));
+    }
+
+    @Override
     public Writer check(FileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
         List<Step> read = new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps();
@@ -153,6 +159,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
+        StatedGoods.checkLots(unitOfWork, check, read);
         CheckedSteps steps = movements.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new StepReport(check, partners.names(self)).add(steps);

@@ -29,7 +29,13 @@ enum MovementProblem {
     /** Spreadsheets keep 15 of the 18 digits of an SSCC. */
     private static final Pattern CUT_SSCC = Pattern.compile("[0-9]{15}000|[0-9][.,][0-9]+[eE]\\+?1[67]");
 
+    /** Any other text is more likely a serial that is not adopted. */
+    private static final Pattern NEARLY_A_CODE = Pattern.compile("(?![0-9]+$)[0-9A-Za-z]{18,22}");
+
     FieldFault in(FieldRow row, String field, Object... arguments) {
+        if (this == CODE_MISSING && !row.file().has(field)) {
+            return row.fault(field, "import.column-missing", field).withCode(name());
+        }
         boolean cut = (this == CODE_MISTYPED || this == INTO)
                 && CUT_SSCC.matcher(row.text(field)).matches();
         return row.fault(field, cut ? "movements.sscc-cut" : "movements.fault." + name(), arguments)
@@ -47,12 +53,28 @@ enum MovementProblem {
             fault = row.fault(MovementColumns.CODE, "capture.keyboard");
         } else if (LabelText.hasSeveral(typed)) {
             return row.fault(MovementColumns.CODE, "capture.several-labels").withCode("SEVERAL_LABELS");
-        } else if (serial.matches("[0-9A-Za-z]+")
-                && serial.length() != Code.LENGTH
-                && !CUT_SSCC.matcher(typed).matches()) {
+        } else if (CUT_SSCC.matcher(typed).matches()) {
+            return fault;
+        } else if (meant.isEmpty() && !NEARLY_A_CODE.matcher(serial).matches()) {
+            fault = row.fault(MovementColumns.CODE, "movements.serial-unknown");
+        } else if (serial.length() != Code.LENGTH) {
             fault = row.fault(MovementColumns.CODE, "movements.code-length", serial.length(), Code.LENGTH);
         }
         return fault.withCode(CODE_MISTYPED.name()).withSuggestion(meant);
+    }
+
+    static FieldFault inOtherCase(FieldRow row, String adopted) {
+        return row.fault(MovementColumns.CODE, "movements.serial-case", adopted)
+                .withCode(CODE_MISTYPED.name())
+                .withSuggestion(adopted);
+    }
+
+    static FieldFault addressee(FieldRow row) {
+        if (!row.text(MovementColumns.TO).isEmpty()) {
+            return ADDRESSEE.in(row, MovementColumns.TO);
+        }
+        return row.fault(MovementColumns.TO, row.file().has(MovementColumns.TO) ? "movements.no-addressee" : "movements.no-addressee-column")
+                .withCode(ADDRESSEE.name());
     }
 
     /** The code for the key of any other fault: NOT_RELEASED for capture.not-released. */

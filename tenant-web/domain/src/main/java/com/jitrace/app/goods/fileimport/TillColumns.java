@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
@@ -28,17 +30,12 @@ record TillColumns(TableAct act, boolean signed) {
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 
-    private static final int NUMBER_CHARACTERS_MAX = 40;
-    private static final Pattern REFUND =
-            Pattern.compile("refund(ed)?|return(ed)?|void(ed)?|retoure?|ruckgabe|storno|devolucion|reso|(销售|已)?退[货款]");
+    private static final Pattern VOID = Pattern.compile("void(ed)?|storno");
     private static final Pattern SALE = Pattern.compile("sale|sold|verkauf|vente|venta|vendita|销售");
-    /** Accountants write a negative number in brackets, or with the sign behind it. */
-    private static final Pattern NEGATIVE = Pattern.compile("[^0-9]*[-(].*[1-9].*|.*[1-9].*-");
-
     private static final Pattern ZERO = Pattern.compile("0+([.,]0+)?");
 
     static TillColumns of(FieldFile file, TableAct act) {
-        return new TillColumns(act, file.rows().anyMatch(row -> isNegative(row.text(QUANTITY))));
+        return new TillColumns(act, file.rows().anyMatch(row -> WrittenNumber.isNegative(row.text(QUANTITY))));
     }
 
     /** Present if the row is not what the file records. */
@@ -51,32 +48,32 @@ record TillColumns(TableAct act, boolean signed) {
     }
 
     private static Optional<String> refundIn(FieldRow row) {
-        if (says(row.text(TYPE), REFUND)) {
+        if (isRefund(row.text(TYPE))) {
             return Optional.of(TYPE);
-        } else if (says(row.text(MovementColumns.STATUS), REFUND)) {
+        } else if (says(row.text(MovementColumns.STATUS), VOID) || RowMark.RETURNED.isCalled(row.text(MovementColumns.STATUS))) {
             return Optional.of(MovementColumns.STATUS);
-        } else if (isNegative(row.text(QUANTITY))
+        } else if (WrittenNumber.isNegative(row.text(QUANTITY))
                 || ZERO.matcher(row.text(QUANTITY)).matches()) {
             return Optional.of(QUANTITY);
         }
-        return isNegative(row.text(AMOUNT)) ? Optional.of(AMOUNT) : Optional.empty();
+        return WrittenNumber.isNegative(row.text(AMOUNT)) ? Optional.of(AMOUNT) : Optional.empty();
     }
 
     private Optional<String> saleIn(FieldRow row) {
         if (says(row.text(TYPE), SALE)) {
             return Optional.of(TYPE);
         }
-        boolean positive = !row.text(QUANTITY).isEmpty() && !isNegative(row.text(QUANTITY));
-        return signed && positive && !says(row.text(TYPE), REFUND) ? Optional.of(QUANTITY) : Optional.empty();
+        boolean positive = !row.text(QUANTITY).isEmpty() && !WrittenNumber.isNegative(row.text(QUANTITY));
+        return signed && positive && !isRefund(row.text(TYPE)) ? Optional.of(QUANTITY) : Optional.empty();
     }
 
     private static boolean says(String cell, Pattern words) {
         return !cell.isEmpty() && words.matcher(Spelling.fold(cell)).matches();
     }
 
-    private static boolean isNegative(String cell) {
+    /** A till voids a sale to take it back. */
+    private static boolean isRefund(String cell) {
         return !cell.isEmpty()
-                && cell.length() <= NUMBER_CHARACTERS_MAX
-                && NEGATIVE.matcher(Spelling.plain(cell)).matches();
+                && Stream.of(RowMark.RETURNED, RowMark.VOIDED, RowMark.CANCELLED).anyMatch(mark -> mark.isCalled(cell));
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -58,11 +60,16 @@ public class LotImporter implements Importer {
 
     private List<FileField> fields() {
         List<FileField> fields = new ArrayList<>(List.of(
-                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN)),
+                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN)).exportedAs("table.field.gtin"),
                 FileField.of(LOT, Header.LOT).required()));
         fields.addAll(DayColumns.FIELDS);
         dating.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
         return fields;
+    }
+
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
     }
 
     @Override
@@ -71,7 +78,6 @@ public class LotImporter implements Importer {
             throw new UnreadableTable("import.column-missing", "gtin");
         }
         check.askAbout(Header.SERIAL, Header.LOT, Header.EXPIRES, Header.BEST_BEFORE);
-        check.askAboutStatus();
         DayColumns days = new DayColumns(check);
         List<DatingLots.Typed> rows =
                 check.wholeRows().stream().map(row -> typed(row, days)).toList();

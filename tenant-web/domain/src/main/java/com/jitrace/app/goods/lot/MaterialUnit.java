@@ -1,69 +1,73 @@
 package com.jitrace.app.goods.lot;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.text.Normalizer;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import com.jitrace.app.text.WrittenNumber;
 import java.util.stream.Stream;
+import com.jitrace.app.text.Spelling;
+import java.util.Set;
+import java.math.RoundingMode;
+import java.util.Optional;
+import java.util.Locale;
+import java.util.List;
+import java.util.Comparator;
+import java.math.BigDecimal;
 
 /** How the goods of a lot without codes are measured. The chain has only whole numbers, so a <i>count</i> is in pieces, or in thousandths of any other unit. */
 public enum MaterialUnit {
-    PIECE("", "", 0),
-    GRAM("g", "g", 0),
-    KILOGRAM("kg", "g", 3),
-    MILLILITRE("ml", "l", -3),
-    LITRE("l", "l", 0),
-    MILLIMETRE("mm", "m", -3),
-    METRE("m", "m", 0),
-    SQUARE_METRE("m²", "m²", 0);
+    PIECE(""),
+    GRAM("g"),
+    KILOGRAM("kg"),
+    MILLILITRE("ml"),
+    LITRE("l"),
+    MILLIMETRE("mm"),
+    METRE("m"),
+    SQUARE_METRE("m²");
 
     private static final int DECIMALS = 3;
     private static final BigDecimal UNITS_MAX = BigDecimal.TEN.pow(12);
 
-    /** "1,500" is left out, because it has two meanings. */
-    private static final Pattern AMOUNT =
-            Pattern.compile("(?![1-9][0-9]{0,2},[0-9]{3}(?![0-9]))([0-9]{1,12}(?:[.,][0-9]{1,9})?) *([a-z]{1,2}2?|%|)");
+    /** Scales write kilograms, litres and metres with three decimals. Nobody writes the small units so, except with digits that count. */
+    private static final Set<MaterialUnit> SMALL = Set.of(PIECE, GRAM, MILLILITRE, MILLIMETRE);
 
     private final String symbol;
-    private final String base;
-    private final int powerOfTen;
 
-    MaterialUnit(String symbol, String base, int powerOfTen) {
+    MaterialUnit(String symbol) {
         this.symbol = symbol;
-        this.base = base;
-        this.powerOfTen = powerOfTen;
     }
 
-    /** The count of an amount like "35.5" or "0,25 kg"; empty if it is unreadable, too fine, or in a unit of another kind. */
+    /** The count of an amount like "35.5" or "0,25 kg"; empty if it is unreadable, too fine, in a unit of another kind, or has two meanings. */
     public Optional<Long> read(String typed) {
-        return matched(typed)
-                .flatMap(amount -> Stream.of(values())
-                        .filter(unit -> amount.group(2).isEmpty()
-                                ? unit == this
-                                : unit.base.equals(base) && plain(unit.symbol).equals(amount.group(2)))
-                        .findFirst()
-                        .map(unit -> number(amount)
-                                .scaleByPowerOfTen(unit.powerOfTen - powerOfTen)
-                                .stripTrailingZeros()))
-                .filter(units -> units.scale() <= decimals() && units.compareTo(UNITS_MAX) < 0)
+        String text = Spelling.plain(typed).toLowerCase(Locale.ROOT);
+        List<BigDecimal> meanings = WrittenNumber.converted(text, symbol).stream()
+                .map(BigDecimal::stripTrailingZeros)
+                .toList();
+        return meanings.stream()
+                .findFirst()
+                .filter(units -> meanings.size() == 1 || hasDecimalPoint(text))
+                .filter(units -> units.signum() >= 0 && units.scale() <= decimals() && units.compareTo(UNITS_MAX) < 0)
                 .map(units -> units.scaleByPowerOfTen(decimals()).longValueExact());
+    }
+
+    /** For an amount like "1,500" or "25.000 g", whose sign may also group thousands. */
+    private boolean hasDecimalPoint(String text) {
+        MaterialUnit written = Stream.of(values())
+                .filter(unit -> !WrittenNumber.meanings(text, unit.symbol).isEmpty())
+                .min(Comparator.comparing(unit -> unit != this))
+                .orElse(KILOGRAM);
+        return text.contains(".") && !(SMALL.contains(written) && text.matches(".*\\.[0-9]{2}0.*"));
     }
 
     /** The same, but "5 %" is a share of this count, and nothing is 0. */
     public Optional<Long> readTolerance(String typed, long count) {
-        return typed.isBlank()
-                ? Optional.of(0L)
-                : matched(typed)
-                        .filter(amount -> amount.group(2).equals("%"))
-                        .map(share -> number(share)
-                                .movePointLeft(2)
-                                .min(BigDecimal.ONE)
-                                .multiply(BigDecimal.valueOf(count))
-                                .longValue())
-                        .or(() -> read(typed));
+        if (!Spelling.plain(typed).endsWith("%")) {
+            return typed.isBlank() ? Optional.of(0L) : read(typed);
+        }
+        return WrittenNumber.meanings(typed, "%").stream()
+                .findFirst()
+                .filter(share -> share.signum() >= 0)
+                .map(share -> share.movePointLeft(2)
+                        .min(BigDecimal.ONE)
+                        .multiply(BigDecimal.valueOf(count))
+                        .longValue());
     }
 
     /** Like "35.5 g", or "8" for pieces. */
@@ -85,17 +89,5 @@ public enum MaterialUnit {
 
     private int decimals() {
         return this == PIECE ? 0 : DECIMALS;
-    }
-
-    private static Optional<Matcher> matched(String typed) {
-        return Optional.of(AMOUNT.matcher(plain(typed))).filter(Matcher::matches);
-    }
-
-    private static String plain(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
-    }
-
-    private static BigDecimal number(Matcher amount) {
-        return new BigDecimal(amount.group(1).replace(',', '.'));
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.recording.Recording;
@@ -52,6 +54,11 @@ class LaterLotPlanner {
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
             return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
+        Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(who.organisation(), session -> lots.find(session, products.getFirst(), command.lot())
+                .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
+        if (otherDays.isPresent()) {
+            return new MovementPlan.Refused(List.of(otherDays.get()));
+        }
         Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), session -> {
@@ -61,8 +68,11 @@ class LaterLotPlanner {
                             event,
                             items,
                             Optional.empty(),
-                            (share, details) -> lots.named(session, products.getFirst(), command.lot())
-                                    .assigning(share.goods(), details)));
+                            (share, details) -> {
+                                Lots.Named lot = lots.named(session, products.getFirst(), command.lot());
+                                lots.addDays(session, lot.id(), command.days());
+                                return lot.assigning(share.goods(), details);
+                            }));
             return entries.send(who);
         });
     }

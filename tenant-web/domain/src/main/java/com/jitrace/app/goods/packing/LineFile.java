@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.packing;
 
+import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
@@ -32,13 +33,14 @@ final class LineFile {
     private static final String STATUS = "status";
     static final List<FileField> FIELDS = Stream.concat(
                     Stream.of(
-                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK)
+                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK, Header.OTHER_CODE)
                                     .required(),
                             FileField.of(CASE, Header.CASE, Header.PARENT, Header.SSCC)
                                     .required(),
                             FileField.of(PALLET, Header.PALLET),
                             FileField.of(ReleaseColumns.LOT, Header.LOT),
-                            FileField.of(STATUS, Header.STATUS, Header.REJECTED)),
+                            FileField.of(STATUS, Header.STATUS, Header.REJECTED),
+StatedGoods.GTIN),
                     DayColumns.FIELDS.stream())
             .toList();
 
@@ -64,7 +66,6 @@ final class LineFile {
 
     List<PackedItem> items() {
         check.askAbout(Header.SERIAL, Header.SSCC, Header.LOT, Header.EXPIRES);
-        check.askAboutStatus();
         boolean pairs =
                 !Header.CASE.test(check.file().header(CASE)) && !check.file().has(PALLET);
         Map<Boolean, List<FieldRow>> rows =

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.packing;
 
+import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
@@ -111,6 +112,9 @@ public class LineImporter implements Importer {
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
                 .flatMap(issued -> stated.add(issued.productId(), item.release()))
                 .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
+        items.forEach(item -> Optional.ofNullable(own.get(item.code()))
+                .flatMap(issued -> StatedGoods.otherGtin(check.file().row(check.file().table().row(item.line())), issued))
+                .ifPresent(check::fault));
         CheckingPackings.Plan plan = checking.ofItems(
                 items.stream().filter(item -> !check.hasFault(item.line())).toList(),
                 own,

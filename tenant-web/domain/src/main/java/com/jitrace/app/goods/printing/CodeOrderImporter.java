@@ -44,9 +44,10 @@ public class CodeOrderImporter implements Importer {
     private static final String QUANTITY = "quantity";
     private static final String LOT = "lot";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of(PRODUCT, Translated.of("print.gtin-or-sku"), List.of(Header.GTIN, Header.SKU))
+            FileField.of(PRODUCT, Translated.of("print.gtin-or-sku"), List.of(Header.GTIN, Header.SKU, Header.ARTICLE_NUMBER))
+.exportedAs("print.gtin-or-sku")
                     .required(),
-            FileField.of(QUANTITY, Header.QUANTITY).required(),
+            FileField.of(QUANTITY, Header.QUANTITY, Header.MOVED_QUANTITY).required(),
             FileField.of(LOT, Header.LOT));
 
     private final CurrentUser user;
@@ -112,7 +113,6 @@ public class CodeOrderImporter implements Importer {
                 ? Optional.empty()
                 : Optional.of(ordering.choose(options.text("format"), options.text("design"), options.text("printer")));
         check.askAbout(Header.LOT, Header.EXPIRES, Header.SERIAL);
-        check.askAboutStatus();
         List<OrderingTogether.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())
                 .toList();

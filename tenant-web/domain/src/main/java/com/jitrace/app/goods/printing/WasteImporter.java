@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.printing;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -41,7 +43,7 @@ public class WasteImporter implements Importer {
     private static final String LAST = "last";
     private static final String STATUS = "status";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of(LABEL, Header.CODE, Header.SERIAL, Header.LINK, Header.LABEL_NUMBER, Header.FIRST)
+            FileField.of(LABEL, Header.CODE, Header.SERIAL, Header.LINK, Header.LABEL_NUMBER, Header.FIRST, Header.OTHER_CODE)
                     .required(),
             FileField.of(LAST, Header.LAST),
             FileField.of(STATUS, Header.STATUS, Header.REJECTED));
@@ -80,6 +82,12 @@ public class WasteImporter implements Importer {
         return FIELDS;
     }
 
+    /** That a label is void or rejected is what this file is about. */
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return Set.of(RowMark.NEGATIVE, RowMark.UNKNOWN_STATUS);
+    }
+
     @Override
     public Writer check(FileCheck check) throws UnreadableTable {
         PrintOrder order = book.find(check.options().text(ORDER))
@@ -87,7 +95,6 @@ public class WasteImporter implements Importer {
                 .orElseThrow(() -> new UnreadableTable("print.no-report"));
         Function<Code, OptionalInt> codes = book.at(order.brand(), rows -> reporting.codesOf(rows, order));
         int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
-        check.askAboutStatus();
         List<String> ranges = ranges(wasted(check, order, codes));
         if (ranges.size() > WasteList.ENTRIES_MAX) {
             throw new UnreadableTable("print.too-many-entries", WasteList.ENTRIES_MAX);

@@ -1,5 +1,8 @@
 package com.jitrace.app.governance.tier;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -27,8 +30,12 @@ record PartnerFileRow(int line, PartnerForm form) {
     /** "Number" alone is what files call a count of their rows, so the field has a longer id. */
     private static final String NUMBER = "partner-number";
 
+    private static final FileField STATE =
+            FileField.of("partnership", Translated.of("column.state"), List.of(FileField.titled("column.state")));
+    private static final Predicate<String> ENDED = FileField.titled("partnership.ENDED");
+
     static final List<FileField> OF_EVERY_PATRON = List.of(
-            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME)
+            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME, Header.CUSTOMER)
                     .required(),
             FileField.of("login", Header.LOGIN),
             FileField.of("kind", Header.TYPE, Header.ROLE),
@@ -45,6 +52,25 @@ record PartnerFileRow(int line, PartnerForm form) {
                             FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
                             FileField.of("salesperson", Header.SALESPERSON).firstWith(cell -> !cell.isEmpty())))
             .toList();
+
+    /** The console's export, which counts each partner's sites, also has the state of its partnership. */
+    static List<FileField> fields(Table table, boolean ofBrand) {
+        List<FileField> fields = new ArrayList<>(ofBrand ? OF_BRAND : OF_EVERY_PATRON);
+        if (Stream.of("partners.partner", "nav.sites")
+                .allMatch(key -> table.header().stream().anyMatch(FileField.titled(key)))) {
+            fields.replaceAll(field -> field.id().equals(NUMBER) ? field.orCalled(FileField.titled("table.field." + NUMBER)) : field);
+            fields.add(STATE);
+        }
+        return fields;
+    }
+
+    static boolean skipsAsEnded(FieldRow row, FileCheck check) {
+        boolean ended = ENDED.test(row.text(STATE.id()));
+        if (ended) {
+            check.row(row.line(), RowChange.RowEffect.SKIP, () -> RowChange.of(row.text("name")));
+        }
+        return ended;
+    }
 
     static PartnerFileRow read(FieldRow row, Patron patron, FileCheck check) {
         Optional<Boolean> admits = WrittenYesNo.read(row.text("admits"));

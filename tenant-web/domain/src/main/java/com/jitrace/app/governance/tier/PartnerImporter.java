@@ -1,5 +1,7 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Role;
@@ -92,14 +94,18 @@ public class PartnerImporter implements Importer {
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
-        return patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent()
-                ? PartnerFileRow.OF_BRAND
-                : PartnerFileRow.OF_EVERY_PATRON;
+        return PartnerFileRow.fields(
+                table, patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent());
     }
 
     @Override
     public boolean needsJob() {
         return true;
+    }
+
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
     }
 
     @Override
@@ -110,9 +116,9 @@ public class PartnerImporter implements Importer {
             throw new UnreadableTable(Suspension.REFUSAL);
         }
         check.askAbout(Header.EXPIRES);
-        check.askAboutStatus();
         PartnerDirectory directory = writer.directoryOf(patron);
         List<PartnerFileRow> rows = check.wholeRows().stream()
+                .filter(row -> !PartnerFileRow.skipsAsEnded(row, check))
                 .map(row -> PartnerFileRow.read(row, patron, check))
                 .toList();
         PartnerFileMatcher matcher = new PartnerFileMatcher(check, directory);

@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.importing;
 
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.time.Instant;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
@@ -17,15 +20,31 @@ record CheckedFile(FileCheck check, Importer.Writer writer) {
             ColumnChoices choices,
             ImportOptions options,
             FileCheck.Window window,
-            Optional<JobRun> job) {
+            Optional<JobRun> job,
+            long now) {
         FileCheck check = FileCheck.of(FieldFile.EMPTY, options);
         try {
             check = new FileCheck(new FieldFile(table, importer.fields(table, options), choices), options, window, job);
-            return new CheckedFile(check, check.isGood() ? importer.check(check) : Importer.Writer.NOTHING);
+            if (!check.isGood()) {
+                return new CheckedFile(check, Importer.Writer.NOTHING);
+            }
+            checkValues(importer, check, LocalDate.ofInstant(Instant.ofEpochMilli(now), ZoneOffset.UTC));
+            // the rows of a column that may be the wrong one would only give misleading faults
+            return new CheckedFile(check, check.faultOfFile().isEmpty() ? importer.check(check) : Importer.Writer.NOTHING);
         } catch (UnreadableTable e) {
             check.fault(e.fault());
             return new CheckedFile(check, Importer.Writer.NOTHING);
         }
+    }
+
+    private static void checkValues(Importer importer, FileCheck check, LocalDate today) {
+        MarkCheck marks = new MarkCheck(check, importer.marks(check.file(), check.options()), today);
+        if (importer.recordedOnceAs(check.options()).isPresent()) {
+            marks.ofEvents();
+        } else {
+            marks.ofOtherRows();
+        }
+        new ColumnCheck(check).run();
     }
 
     /** Why it cannot be committed. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.ColumnSample;
+import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobRun;
@@ -31,6 +33,9 @@ public final class FileCheck {
     /** The code of the fault that each row of a repeated list of events has. */
     public static final String SENT_BEFORE = "SENT_BEFORE";
 
+    /** The code of a question about a column. */
+    static final String UNCLEAR = "table.column-unclear";
+
     private static final int FAULTS_MAX = 100_000;
     private static final int NOTES_OF_A_KIND_MAX = 5;
 
@@ -46,6 +51,8 @@ public final class FileCheck {
     private final Window window;
     private final Optional<JobRun> job;
     private final List<FieldFault> faults = new ArrayList<>();
+    private final Map<Integer, FieldFault> faultsOfValues = new HashMap<>();
+    private final Map<Integer, ColumnChoices.Answer> offers = new HashMap<>();
     private final List<PackFinding> findings = new ArrayList<>();
     private final BitSet faultyLines = new BitSet();
     private final Set<Integer> unclearColumns = new HashSet<>();
@@ -97,26 +104,29 @@ public final class FileCheck {
 
     /** Makes an unused column with one of these headers a fault, until it is matched or left out on purpose. */
     public void askAbout(Header... headers) {
-        Stream.of(headers).flatMap(file::undecided).forEach(column -> askAbout(column, cell -> true));
+        Stream.of(headers).flatMap(file::undecided).forEach(this::askAbout);
     }
 
-    /** The same for a column of statuses, unless all of them are good. */
-    public void askAboutStatus() {
-        file.undecided(Header.STATUS.or(Header.REJECTED)).forEach(column -> {
-            Function<String, RowStatus> status = RowStatus.below(file.table().name(column));
-            askAbout(column, cell -> status.apply(cell) != RowStatus.GOOD);
-        });
+    private void askAbout(int column) {
+        String cell = ColumnSample.of(file.table(), column).first();
+        if (!cell.isEmpty() && unclearColumns.add(column)) {
+            fault(FieldFault.of("", UNCLEAR, file.table().name(column), FieldFault.cut(cell)));
+        }
     }
 
-    private void askAbout(int column, Predicate<String> matters) {
-        file.table()
-                .cells(column)
-                .filter(cell -> !cell.isEmpty() && matters.test(cell))
-                .findFirst()
-                .ifPresent(cell -> {
-                    markUnclear(column);
-                    fault(FieldFault.of("", "table.column-unclear", file.table().name(column), cell));
-                });
+    void offer(int column, ColumnChoices.Answer answer) {
+        offers.put(column, answer);
+    }
+
+    /** What can be answered to a question about a column's values, besides matching it or leaving it out. */
+    public Optional<ColumnChoices.Answer> offer(int column) {
+        return Optional.ofNullable(offers.get(column));
+    }
+
+    /** A row keeps its first such fault, until the importer finds one: programs know those by their codes. */
+    void faultOfValue(FieldFault fault) {
+        faultyLines.set(fault.line());
+        faultsOfValues.putIfAbsent(fault.line(), fault);
     }
 
     public void markUnclear(int column) {
@@ -130,6 +140,7 @@ public final class FileCheck {
     public void fault(FieldFault fault) {
         if (fault.line() > 0) {
             faultyLines.set(fault.line());
+            faultsOfValues.remove(fault.line());
         }
         if (faults.size() < FAULTS_MAX || fault.line() == 0) {
             faults.add(fault.value().isEmpty() ? fault.withValue(file.cell(fault.line(), fault.field())) : fault);
@@ -208,12 +219,12 @@ public final class FileCheck {
     }
 
     public boolean isGood() {
-        return faults.isEmpty();
+        return faults.isEmpty() && faultsOfValues.isEmpty();
     }
 
     /** By line. */
     public List<FieldFault> faults() {
-        return faults.stream().sorted(Comparator.comparingInt(FieldFault::line)).toList();
+        return Stream.concat(faults.stream(), faultsOfValues.values().stream()).sorted(Comparator.comparingInt(FieldFault::line)).toList();
     }
 
     /** The first fault that leaving out rows cannot remove. */

@@ -82,7 +82,8 @@ public class ImportJobs implements JobHandler {
                 file.choices(),
                 file.options().and(new ImportOptions(run.parameters())),
                 FileCheck.Window.NONE,
-                Optional.of(run));
+                Optional.of(run),
+                unitOfWork.now());
         ImportOutcome outcome = checked.refusal(importer)
                 .<ImportOutcome>map(ImportOutcome.Refused::new)
                 .orElseGet(() -> new StagedRun(unitOfWork, importer, file.id(), checked, Optional.of(run)).record());

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
@@ -38,7 +40,12 @@ public interface Importer {
 
     List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable;
 
-    /** Reports each row's faults or effect, and stores nothing. */
+    /** What keeps a row from counting, if any of its cells says it. */
+    default Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_GOODS;
+    }
+
+    /** Reports each row's faults or effect, and stores nothing. The values of all columns are judged before, so a row may have a fault already. */
     Writer check(FileCheck check) throws UnreadableTable;
 
     /** Whether a program may send a header without rows. */

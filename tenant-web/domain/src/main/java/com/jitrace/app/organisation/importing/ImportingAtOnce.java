@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
@@ -20,8 +21,7 @@ import java.util.Optional;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ImportingAtOnce {
 
-    /** @param ignored the headers of the columns that are left out on purpose */
-    public record FileRequest(String kind, ImportOptions options, List<String> ignored) {}
+    public record FileRequest(String kind, ImportOptions options, NamedChoices choices) {}
 
     /** @param job that records the file; the outcome then counts what it is going to do */
     public record Imported(FileCheck check, ListOutcome outcome, Optional<String> job) {}
@@ -29,12 +29,14 @@ public class ImportingAtOnce {
     private final UnitOfWork unitOfWork;
     private final Importers importers;
     private final ImportJobs jobs;
+    private final ColumnMemory memory;
 
     @Inject
-    ImportingAtOnce(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs) {
+    ImportingAtOnce(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs, ColumnMemory memory) {
         this.unitOfWork = unitOfWork;
         this.importers = importers;
         this.jobs = jobs;
+        this.memory = memory;
     }
 
     public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
@@ -53,6 +55,10 @@ public class ImportingAtOnce {
             if (!check.isGood()) {
                 return refused(check);
             }
+            if (!request.choices().matched().isEmpty()) {
+                memory.remember(
+                        importers.of(request.kind()), request.options(), check.file().table(), check.file().choices().matches());
+            }
             return check.rowsToRecord() > 0 && checked.needsJob(importers.of(request.kind()), rowsAtOnceMax)
                     ? start(request, bytes, check)
                     : new Imported(check, checked.writer().write(ImportRun.DIRECT), Optional.empty());
@@ -68,13 +74,9 @@ public class ImportingAtOnce {
         if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
             throw new UnreadableTable("table.empty");
         }
+        ColumnMemory.ChosenTable chosen = memory.forProgram(importer, request.options(), table, request.choices());
         return CheckedFile.of(
-                importer,
-                table,
-                ColumnChoices.leavingOut(table, request.ignored()),
-                request.options(),
-                window,
-                Optional.empty());
+                importer, chosen.table(), chosen.choices(), request.options(), window, Optional.empty(), unitOfWork.now());
     }
 
     private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTable {
@@ -91,7 +93,7 @@ public class ImportingAtOnce {
                     content,
                     unitOfWork.user().accountId(),
                     unitOfWork.now());
-            files.choose(id, ColumnChoices.leavingOut(table, request.ignored()));
+            files.choose(id, check.file().choices());
             return jobs.start(files, id, check).file().job();
         });
         return new Imported(

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -37,32 +38,44 @@ public class ImportingFiles {
     private final UnitOfWork unitOfWork;
     private final Importers importers;
     private final ImportJobs jobs;
+    private final ColumnMemory memory;
 
     @Inject
-    ImportingFiles(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs) {
+    ImportingFiles(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs, ColumnMemory memory) {
         this.unitOfWork = unitOfWork;
         this.importers = importers;
         this.jobs = jobs;
+        this.memory = memory;
     }
 
-    /** Reads and stages a file, and returns its id. */
+    /** Reads and stages a person's file, and returns its id. */
     public String upload(String kind, byte[] bytes, ImportOptions options) throws UnreadableTable {
+        return upload(kind, bytes, options, Optional.empty());
+    }
+
+    /** The same for a program's. */
+    public String upload(String kind, byte[] bytes, ImportOptions options, NamedChoices named) throws UnreadableTable {
+        return upload(kind, bytes, options, Optional.of(named));
+    }
+
+    private String upload(String kind, byte[] bytes, ImportOptions options, Optional<NamedChoices> named)
+            throws UnreadableTable {
         Importer importer = importers.of(kind);
         try (TableSlot slot = TableSlot.forRequest()) {
             Table table = slot.admitting(importer.read(bytes, options));
             if (table.rows().isEmpty()) {
                 throw new UnreadableTable("table.empty");
             }
-            String content = StagedFiles.content(table);
-            return staged(files -> files.add(
-                            unitOfWork.newId(),
-                            kind,
-                            options,
-                            Hash.over(bytes).hex(),
-                            content,
-                            unitOfWork.user().accountId(),
-                            unitOfWork.now()))
-                    .id();
+            ColumnMemory.ChosenTable chosen = named.isPresent()
+                    ? memory.forProgram(importer, options, table, named.get())
+                    : memory.forPerson(importer, options, table);
+            String content = StagedFiles.content(chosen.table());
+            String id = unitOfWork.newId();
+            return staged(files -> {
+                files.add(id, kind, options, Hash.over(bytes).hex(), content, unitOfWork.user().accountId(), unitOfWork.now());
+                files.choose(id, chosen.choices());
+                return id;
+            });
         }
     }
 
@@ -117,7 +130,7 @@ public class ImportingFiles {
     private ImportOutcome.Preview preview(StagedFile file, FileCheck.Window window, TableSlot slot) {
         Importer importer = importers.of(file.kind());
         FileCheck check = CheckedFile.of(
-                        importer, table(file, slot), file.choices(), file.options(), window, Optional.empty())
+                        importer, table(file, slot), file.choices(), file.options(), window, Optional.empty(), unitOfWork.now())
                 .check();
         if (file.stage() == StagedFile.Stage.OPEN
                 && staged(files -> files.committed(file, importer)).isPresent()) {
@@ -190,7 +203,8 @@ public class ImportingFiles {
                     file.choices(),
                     file.options().and(options),
                     FileCheck.Window.NONE,
-                    Optional.empty());
+                    Optional.empty(),
+                    unitOfWork.now());
             Optional<FieldFault> refusal = checked.refusal(importer);
             if (refusal.isPresent()) {
                 // the faults may come from a repeated request that was faster
@@ -198,6 +212,7 @@ public class ImportingFiles {
                         .<ImportOutcome>map(other -> ImportOutcome.Receipt.repeated(other, files))
                         .orElseGet(() -> new ImportOutcome.Refused(refusal.get())));
             }
+            memory.remember(importer, file.options(), checked.check().file().table(), file.choices().forNextFile());
             return checked.needsJob(importer, rowsAtOnceMax)
                     ? staged(files -> jobs.start(files, file.id(), checked.check()))
                     : new StagedRun(unitOfWork, importer, file.id(), checked, Optional.empty()).record();

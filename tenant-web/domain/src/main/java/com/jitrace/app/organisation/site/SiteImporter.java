@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.table.RowMark;
+import java.util.function.Predicate;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -26,8 +29,12 @@ import java.util.Set;
 public class SiteImporter implements Importer {
     public static final String KIND = "sites";
     static final int ROWS_MAX = 5_000;
+    private static final String STATE = "site-state";
+    private static final Predicate<String> CLOSED = FileField.titled("sites.is-closed");
+    private static final Predicate<String> OF_BRAND = FileField.titled("sites.by-brand");
+
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", Header.NAME, Header.SITE).required(),
+            FileField.of("name", Header.NAME, Header.SITE).exportedAs("sites.site").required(),
             FileField.of("kind", Header.TYPE),
             FileField.of("country", Header.COUNTRY),
             FileField.of("region", Header.REGION),
@@ -35,7 +42,8 @@ public class SiteImporter implements Importer {
             FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
             FileField.of("gln", Header.GLN),
             FileField.of("link", Header.LINK, Header.WEBSITE),
-            FileField.of("partner", Header.PARTNER, Header.DISTRIBUTOR));
+            FileField.of("partner", Header.PARTNER, Header.DISTRIBUTOR),
+            FileField.of(STATE));
 
     private final ManagingSites managing;
 
@@ -65,9 +73,13 @@ public class SiteImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
+    }
+
+    @Override
     public Writer check(FileCheck check) {
-        check.askAboutStatus();
-        List<FieldRow> rows = check.wholeRows();
+        List<FieldRow> rows = check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
         SiteChanges draft = managing.draft();
         for (FieldRow row : rows) {
             draft.addRow(row.line(), form(row))
@@ -77,6 +89,15 @@ public class SiteImporter implements Importer {
             not.faults().forEach(check::fault);
         }
         return run -> managing.change(changes -> rows.forEach(row -> changes.addRow(row.line(), form(row))), run);
+    }
+
+    /** The console's export also has closed sites, which a row would open again, and those that only a brand can change. */
+    private static boolean skips(FileCheck check, FieldRow row) {
+        boolean skips = CLOSED.test(row.text(STATE)) || OF_BRAND.test(row.text("partner"));
+        if (skips) {
+            check.row(row.line(), RowChange.RowEffect.SKIP, () -> RowChange.of(row.text("name")));
+        }
+        return skips;
     }
 
     private static SiteForm form(FieldRow row) {

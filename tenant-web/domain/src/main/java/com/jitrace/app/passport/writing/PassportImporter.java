@@ -1,5 +1,7 @@
 package com.jitrace.app.passport.writing;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -101,12 +103,16 @@ public class PassportImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
+    }
+
+    @Override
     public Writer check(FileCheck check) throws UnreadableTable {
         if (!PassportFile.hasValues(check.file())) {
             throw new UnreadableTable("passports.no-fields");
         }
         check.askAbout(Header.CODE, Header.SERIAL, Header.LOT);
-        check.askAboutStatus();
         DeclaredPassport declared = declared(check.options());
         Language language = Language.ofStored(check.options().text("language"));
         List<FieldRow> all = check.wholeRows();

@@ -54,6 +54,9 @@ final class CheckingFile {
         Optional<IssuedItem> item = item(number, file.code(row));
         if (item.isEmpty() || assignment.isEmpty()) {
             return;
+        } else if (item.get().gtin().isContradictedBy(file.gtin(row))) {
+            fault(number, "gtin", file.gtin(row), RecordProblem.OTHER_PART, "");
+            return;
         }
         RecordCheck.Result result = new RecordCheck(assignment.get(), number)
                 .check(item.get().ref() + "/" + item.get().index(), file.typed(row));

@@ -194,6 +194,10 @@ record RecordFile(Table table) {
         return cell(row, "code");
     }
 
+    String gtin(List<String> row) {
+        return cell(row, "gtin");
+    }
+
     RecordCheck.Typed typed(List<String> row) {
         Map<String, RecordCheck.Cell> values = new LinkedHashMap<>();
         for (int i = 0; i < header().size(); i++) {

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.Commissioning;
@@ -134,11 +137,17 @@ public class RecordImporter implements Importer {
         return assignments.find(unitOfWork.user().organisation(), item.brand(), item.productId());
     }
 
+    /** A rejected part can have a record, with its deviations. */
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.RETURNED, RowMark.NEGATIVE);
+    }
+
     @Override
     public Writer check(FileCheck check) throws UnreadableTable {
         Table table = check.file().table();
-        RecordFile file =
-                RecordFile.of(table.withHeader(IntStream.range(0, table.header().size())
+        List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
+        RecordFile file = RecordFile.of(table.withRows(rows).withHeader(IntStream.range(0, table.header().size())
                         .mapToObj(check.file()::fieldOf)
                         .toList()));
         Optional<IssuedItem> first = firstItem(file);
@@ -155,8 +164,10 @@ public class RecordImporter implements Importer {
                         commissioning.locate(unitOfWork.user().organisation(), codes.values()))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
+        List<CheckingFile.Good> meant =
+                result.good().stream().filter(row -> !check.hasFault(row.line())).toList();
         // a restarted job finds its own records
-        List<CheckingFile.Good> good = check.isInJob() ? result.good() : unregistered(result.good(), check);
+        List<CheckingFile.Good> good = check.isInJob() ? meant : unregistered(meant, check);
         List<CheckingFile.Good> taken =
                 good.stream().filter(row -> withDeviations || !row.deviates()).toList();
         (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)

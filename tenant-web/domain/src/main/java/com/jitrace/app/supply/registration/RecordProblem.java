@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import java.util.stream.Stream;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.supply.specification.Characteristic;
@@ -26,8 +27,14 @@ public enum RecordProblem {
     OUT_OF_TOLERANCE,
     DIFFERS;
 
+    /** Programs know only these codes, so the faults that any import finds in values count as those of form. */
     public static RecordProblem of(FieldFault fault) {
-        return fault.code().equals(FileCheck.SENT_BEFORE) ? REGISTERED_ALREADY : valueOf(fault.code());
+        return fault.code().equals(FileCheck.SENT_BEFORE)
+                ? REGISTERED_ALREADY
+                : Stream.of(values())
+                        .filter(problem -> problem.name().equals(fault.code()))
+                        .findFirst()
+                        .orElse(VALUE_FORM);
     }
 
     public boolean isDeviation() {

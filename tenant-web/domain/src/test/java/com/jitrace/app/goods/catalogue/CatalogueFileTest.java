@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.table.NamedChoices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -36,7 +37,7 @@ class CatalogueFileTest {
                 () -> APPLICATION
                         .the(ImportingAtOnce.class)
                         .dryRun(
-                                new ImportingAtOnce.FileRequest(CatalogueImporter.KIND, ImportOptions.NONE, List.of()),
+                                new ImportingAtOnce.FileRequest(CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
                                 own.getBytes(StandardCharsets.UTF_8),
                                 new FileCheck.Window(0, 10)));
     }

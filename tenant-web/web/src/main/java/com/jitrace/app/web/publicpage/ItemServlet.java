@@ -180,9 +180,7 @@ public class ItemServlet extends HttpServlet {
                         Optional.ofNullable(request.getParameter("lang"))
                                 .map(tag -> Locale.forLanguageTag(tag.replace('_', '-')))
                                 .stream(),
-                        header(request, "Accept-Language").isEmpty()
-                                ? Stream.<Locale>empty()
-                                : Collections.list(request.getLocales()).stream())
+                        Language.acceptedTags(header(request, "Accept-Language")).filter(tag -> !tag.equals("*")).map(Locale::forLanguageTag))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.consumer.verification.PublicSerials;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
@@ -57,6 +58,11 @@ public class VendorCodes {
 
     /** Where a request under the brand's domain goes on, if its address can be such a link, or has such a code behind {@code /c/}. */
     public Optional<String> redirect(ServedDomain domain, String rawPath, @Nullable String query) {
+        // the syntax of Digital Links lets a vendor put a path of its own before the GTIN
+        int gtin = rawPath.indexOf("/01/");
+        if (gtin > 0 && LabelText.printed("https://" + domain.name() + rawPath).filter(PrintedSerial::hasGtin).isPresent()) {
+            return Optional.of(rawPath.substring(gtin) + (query == null ? "" : "?" + query));
+        }
         List<String> texts =
                 new ArrayList<>(List.of("https://" + domain.name() + rawPath + (query == null ? "" : "?" + query)));
         if (rawPath.startsWith("/c/")) {

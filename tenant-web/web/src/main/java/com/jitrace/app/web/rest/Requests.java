@@ -16,6 +16,7 @@ import java.util.Optional;
 /** Checks of a request that its record cannot state; a missing or invalid field is answered with 400 and its name. */
 public final class Requests {
     public static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    public static final String BINARY_WORKBOOK = "application/vnd.ms-excel";
 
     private Requests() {}
 

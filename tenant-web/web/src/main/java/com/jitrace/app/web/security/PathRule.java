@@ -11,7 +11,7 @@ final class PathRule implements Rule {
 
     /** Addresses with a lot or serial, in which GS1 allows a slash, and those with a link as an identifier. */
     private static final List<String> OF_CODES =
-            List.of("/01/", "/c/", "/report/", "/voucher/", "/passport/", "/api/v1/dpps", "/epcis/");
+            List.of("/01/", "/c/", "/report/", "/voucher/", "/passport/", "/api/v1/items/", "/api/v1/dpps", "/epcis/");
 
     @Override
     public Optional<Refusal> refuse(RequestFacts asked) {

@@ -50,6 +50,41 @@ class EventCorrectionsIT extends TabletTrade {
         assertThat(counts(MAKER.current(waiting))).isEqualTo("moved 0, waiting 0, stored 1");
     }
 
+    private static JsonObjectBuilder inLot(String lot, String expires, String... epcs) {
+        return step("commissioning", epcs)
+                .add("ilmd", JsonFactory.object().add("cbvmda:lotNumber", lot).add("cbvmda:itemExpirationDate", expires));
+    }
+
+    private static String lot(String label) {
+        JsonObject lot = BRAND.admin.list("lots?q=" + label).getFirst();
+        return lot.getInt("items") + " until " + lot.getString("expires");
+    }
+
+    @Test
+    void shippedItemsGetTheLotOfTheCorrectiveEvent() {
+        JsonObject wrong = inLot("WRONG-A", "2039-01-31", first, second).build();
+        MAKER.captured(document(List.of(wrong, shipping(DEPOT, first, second).build())));
+
+        assertThat(MAKER.errors(inLot("RIGHT-A", "2040-01-31", first))).containsExactly("1 capture.released");
+        JsonObject job = MAKER.captured(
+                declaredWrong(wrong), inLot("RIGHT-A", "2040-01-31", first), inLot("WRONG-A", "2039-01-31", second));
+
+        assertThat(faults(job, "warnings")).isEmpty();
+        assertThat(List.of(lot("RIGHT-A"), lot("WRONG-A"))).containsExactly("1 until 2040-01-31", "1 until 2039-01-31");
+        assertThat(underWay()).isEqualTo(2);
+    }
+
+    @Test
+    void theCorrectiveEventMayFollowInAnotherDocument() {
+        JsonObject wrong = inLot("WRONG-B", "2039-01-31", first, second).build();
+        MAKER.captured(document(List.of(wrong, shipping(DEPOT, first, second).build())));
+        MAKER.captured(declaredWrong(wrong));
+
+        MAKER.captured(inLot("RIGHT-B", "2039-01-31", first, second).add("eventTime", wrong.getString("eventTime")));
+
+        assertThat(lot("RIGHT-B")).isEqualTo("2 until 2039-01-31");
+    }
+
     @Test
     void aVoidedShipmentIsTakenBackUntilItIsReceived() {
         PACKER.captured(

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param place of the event in its document
  * @param codes of the items that it names
  * @param units that it names, by SSCC or id
- * @param other the addressee, the parent, the lot, the pack's step, or ""; for a correction its submission, those {@link #AMONG} which it is, or "" for
+ * @param other the addressee, the parent, the lot, the pack's step, or ""; for a correction its submission, those {@link #AMONG} which it is, {@link #TO_LOT} and a lot, or "" for
  *     the last shipment
  * @param at when it happened, milliseconds since 1970
  * @param expires the day on which a released lot expires, or ""
@@ -51,6 +51,9 @@ public record EventStep(
         boolean forPartner) {
     /** Begins the submissions among which a correction takes back only its own goods. */
     static final String AMONG = "among ";
+
+    /** Begins the lot to which a correction moves its items. */
+    static final String TO_LOT = "lot ";
 
     public String text() {
         JsonObjectBuilder named = JsonFactory.object();
@@ -93,17 +96,16 @@ public record EventStep(
                 json.getBoolean("forPartner", false));
     }
 
+    LotDays days() {
+        return new LotDays(
+                Optional.empty(),
+                WrittenTime.meanings(expires).stream().map(WrittenTime::day).findFirst(),
+                Optional.empty());
+    }
+
     Action action() {
         return switch (kind) {
-            case RELEASE ->
-                Action.Release.of(
-                        other,
-                        new LotDays(
-                                Optional.empty(),
-                                WrittenTime.meanings(expires).stream()
-                                        .map(WrittenTime::day)
-                                        .findFirst(),
-                                Optional.empty()));
+            case RELEASE -> Action.Release.of(other, days());
             case SHIP -> new Action.Ship(other, advice, forPartner);
             case RECEIVE -> new Action.Receive(forPartner);
             case CANCEL -> new Action.Cancel();

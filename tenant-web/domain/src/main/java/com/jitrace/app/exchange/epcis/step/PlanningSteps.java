@@ -1,5 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
+import com.jitrace.app.exchange.epcis.store.EventStore;
+import java.time.Duration;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
@@ -22,6 +24,11 @@ import java.util.stream.Stream;
 /** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission. */
 @ApplicationScoped
 public class PlanningSteps {
+    /** A corrective event that comes without its declaration is compared with so many, of so long ago. */
+    private static final int DECLARATIONS_MAX = 20;
+
+    private static final Duration CORRECTED_WITHIN = Duration.ofDays(7);
+
     private final UnitOfWork unitOfWork;
     private final MappingContexts contexts;
     private final RecordingSteps recording;
@@ -63,9 +70,12 @@ public class PlanningSteps {
         if (!plan.adoptedBatches().isEmpty()) {
             return plan;
         }
+        LotCorrections lots = new LotCorrections(context, events, outline, earlierDeclarations(context, outline));
         // later events are taken back first
         new TreeMap<>(events).descendingMap().forEach((place, event) -> {
-            if (event.declaresError()) {
+            if (lots.answers(place)) {
+                plan.warnings().add(StoredOnly.LOT_CORRECTED.of(place));
+            } else if (event.declaresError()) {
                 declare(
                         new EventMapping(place, event.event(), context, Optional.empty()),
                         KeptEvent.key(event.id(), false),
@@ -76,17 +86,23 @@ public class PlanningSteps {
         });
         for (int place : outline.placesByTime()) {
             KeptEvent event = Objects.requireNonNull(events.get(place));
-            new EventMapping(
-                            place,
-                            event.event(),
-                            context,
-                            Optional.ofNullable(backlog.rests().get(event.key())))
-                    .map();
+            EventMapping mapping = new EventMapping(
+                    place, event.event(), context, Optional.ofNullable(backlog.rests().get(event.key())));
+            if (!lots.map(mapping)) {
+                mapping.map();
+            }
         }
         if (allOrNothing) {
             checkAll(plan);
         }
         return plan;
+    }
+
+    private List<KeptEvent> earlierDeclarations(MappingContext context, DocumentOutline outline) {
+        return outline.commissioned.isEmpty()
+                ? List.of()
+                : unitOfWork.readDatabaseOf(context.self(), session -> new EventStore(session)
+                        .declarations("commissioning", context.now() - CORRECTED_WITHIN.toMillis(), DECLARATIONS_MAX));
     }
 
     /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.step;
 
+import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
@@ -229,7 +230,12 @@ public class RecordingSteps {
     }
 
     private MovementCommand correction(EventStep step) {
-        if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
+        if (step.other().startsWith(EventStep.TO_LOT)) {
+            return new NameLot(
+                    new Selection.Found(List.copyOf(items(List.of(step)).values()), List.of()),
+                    step.other().substring(EventStep.TO_LOT.length()),
+                    step.days());
+        } else if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
             return new CorrectRecord(Long.parseLong(step.other()), step.where());
         }
         return new CorrectGoods(

@@ -11,6 +11,7 @@ public enum StoredOnly {
     CASE_LABEL("It names only labels of cases or pallets, which count from their packing."),
     ALREADY_RECORDED("The same step is recorded already."),
     DECLARED_WRONG("An error declaration has withdrawn the event before it moved goods."),
+    LOT_CORRECTED("Its items stay released, and get the lot of the corrective event."),
     DISMISSED("A person has dismissed it.");
 
     /** Begins their codes. */

@@ -96,6 +96,19 @@ public record EventStore(Session session) {
                 == 1;
     }
 
+    /** The newest error declarations of events with this business step that were recorded since this time. */
+    public List<KeptEvent> declarations(String bizStep, long since, int max) {
+        return Sql.of(
+                        "SELECT " + KEPT_COLUMNS + " FROM epcis_term w JOIN epcis_event e ON e.id = w.event"
+                                + " JOIN epcis_term s ON s.term = ? AND s.event = w.event"
+                                + " WHERE w.term LIKE ? AND e.record_time >= ? ORDER BY e.id DESC LIMIT ?",
+                        IndexedField.STEP.term(bizStep),
+                        IndexedField.DECLARATION.term("%"),
+                        since,
+                        max)
+                .list(session, EventStore::kept);
+    }
+
     /** The hashes of those that are stored, by their keys. */
     public Map<String, String> hashes(List<String> keys) {
         Map<String, String> all = new HashMap<>();

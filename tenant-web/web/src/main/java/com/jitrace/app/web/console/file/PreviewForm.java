@@ -32,10 +32,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
     private static final int SAMPLE_ROWS_MAX = 3;
     private static final int SAMPLE_CHARACTERS_MAX = 40;
     private static final int TYPED_CHARACTERS_MAX = 2_000;
-    /** The value of a column's present meaning; each other one is a field's id or {@link #NOT_USED}. */
+    /** The value of a column's present meaning; each other one is a field's id, {@link #NOT_USED}, or an answer after {@link #ANSWER}. */
     private static final String UNCHANGED = "=";
 
     private static final String NOT_USED = "-";
+    private static final String ANSWER = "!";
     private static final Pattern COLUMN_INPUT = Pattern.compile("column-([0-9]{1,4})");
     private static final Pattern CELL_INPUT = Pattern.compile("cell-([0-9]{1,7})-([0-9]{1,4})");
 
@@ -54,6 +55,7 @@ public record PreviewForm(FileCheck check, Texts texts) {
     static Corrections sent(Map<String, String> parameters) {
         Map<String, Integer> chosen = new HashMap<>();
         Set<Integer> leftOut = new HashSet<>();
+        Map<Integer, ColumnChoices.Answer> answers = new HashMap<>();
         List<Corrections.Cell> cells = new ArrayList<>();
         parameters.forEach((name, value) -> {
             Matcher column = COLUMN_INPUT.matcher(name);
@@ -63,6 +65,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
             }
             if (column.matches() && value.equals(NOT_USED)) {
                 leftOut.add(Integer.valueOf(column.group(1)));
+            } else if (column.matches() && value.equals(ANSWER + ColumnChoices.Answer.SKIP_ROWS)) {
+                leftOut.add(Integer.valueOf(column.group(1)));
+                answers.put(Integer.valueOf(column.group(1)), ColumnChoices.Answer.SKIP_ROWS);
+            } else if (column.matches() && value.equals(ANSWER + ColumnChoices.Answer.ACCEPT)) {
+                answers.put(Integer.valueOf(column.group(1)), ColumnChoices.Answer.ACCEPT);
             } else if (column.matches()) {
                 chosen.put(value, Integer.valueOf(column.group(1)));
             } else if (cell.matches()) {
@@ -70,7 +77,7 @@ public record PreviewForm(FileCheck check, Texts texts) {
                         new Corrections.Cell(Integer.parseInt(cell.group(1)), Integer.parseInt(cell.group(2)), value));
             }
         });
-        return new Corrections(new ColumnChoices(chosen, leftOut), cells);
+        return new Corrections(new ColumnChoices(chosen, leftOut, answers), cells);
     }
 
     public String summary() {
@@ -112,9 +119,13 @@ public record PreviewForm(FileCheck check, Texts texts) {
         FieldFile file = check.file();
         String present = file.fieldOf(column);
         boolean unclear = check.isUnclear(column);
-        List<SelectItem> meanings = new ArrayList<>(
-                List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : label(present))));
-        if (unclear || !present.isEmpty()) {
+        boolean skips = file.choices().has(column, ColumnChoices.Answer.SKIP_ROWS);
+        String meaning = skips ? texts.say("table.answer.SKIP_ROWS") : label(present);
+        List<SelectItem> meanings =
+                new ArrayList<>(List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
+        check.offer(column)
+                .ifPresent(answer -> meanings.add(new SelectItem(ANSWER + answer, texts.say("table.answer." + answer))));
+        if (unclear || skips || !present.isEmpty()) {
             meanings.add(new SelectItem(NOT_USED, label("")));
         }
         file.fields().stream()

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.governance.tier.ListingTiers;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -81,6 +82,11 @@ public class TiersPage {
         return row.territory().contains("*")
                 ? shell.say("partners.everywhere")
                 : phrases.some(row.territory().stream().map(phrases::region).toList());
+    }
+
+    /** All its places, as the import reads them back. */
+    public String area(ListingTiers.TierRow row) {
+        return TypedAreas.write(row.territory(), shell.text().language());
     }
 
     /** Whether anybody can read a question to this partner. */

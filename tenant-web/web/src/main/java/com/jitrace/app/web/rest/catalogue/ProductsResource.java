@@ -18,7 +18,7 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
@@ -129,13 +129,13 @@ public class ProductsResource {
 
     /** OpenAPI has one operation for a path and a verb, so {@link #write} describes this one too. */
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(hidden = true)
-    public Response take(@Context HttpHeaders headers, @BeanParam IgnoredColumns ignored, byte[] file) {
+    public Response take(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
         ImportingAtOnce.Imported imported = importing.take(
-                ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
+                columns.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
         return switch (imported.outcome()) {
             case ListOutcome.Stored stored ->
                 taken(stored.submissions(), stored.changed(), imported.check().notes());

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -77,7 +77,7 @@ public class TranslationsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -86,8 +86,8 @@ public class TranslationsResource {
             description =
                     "A row has a language, and either gtin, name, description and signs, or original and translation.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
+    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
         return ListAnswer.of(
-                importing.take(ignored.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+                importing.take(columns.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 }

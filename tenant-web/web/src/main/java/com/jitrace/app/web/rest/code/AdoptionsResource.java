@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -138,7 +138,7 @@ public class AdoptionsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -146,8 +146,8 @@ public class AdoptionsResource {
             summary = "Adopt serials from CSV or XLSX",
             description = "The columns are serial and gtin.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(@BeanParam SerialParameters said, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return ListAnswer.of(importing.take(ignored.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
+    public Response take(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
+        return ListAnswer.of(importing.take(columns.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
     }
 
     @POST

@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
 import com.jitrace.app.web.rest.code.SerialParameters;
@@ -53,100 +53,100 @@ public class DryRunsResource {
 
     @POST
     @Path("products")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryCatalogueFile", summary = "Try a catalogue")
-    public DryRunAnswer products(@Context HttpHeaders headers, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(CatalogueImporter.KIND, ImportOptions.NONE), ProductsResource.inUtf8(headers, file));
+    public DryRunAnswer products(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(CatalogueImporter.KIND, ImportOptions.NONE), ProductsResource.inUtf8(headers, file));
     }
 
     @POST
     @Path("code-orders")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CODES)
     @Operation(operationId = "tryCodeOrder", summary = "Try an order for several products")
-    public DryRunAnswer codes(@BeanParam LabelOptions labels, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(CodeOrderImporter.KIND, labels.options()), file);
+    public DryRunAnswer codes(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(CodeOrderImporter.KIND, labels.options()), file);
     }
 
     @POST
     @Path("lots")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLotFile", summary = "Try a file of lots")
-    public DryRunAnswer lots(@BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(LotImporter.KIND, ImportOptions.NONE), file);
+    public DryRunAnswer lots(@BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(LotImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("translations")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryTranslationFile", summary = "Try a file of translations")
-    public DryRunAnswer translations(@BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(TranslationImporter.KIND, ImportOptions.NONE), file);
+    public DryRunAnswer translations(@BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(TranslationImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("sites")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySiteFile", summary = "Try a file of sites")
-    public DryRunAnswer sites(@BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(SiteImporter.KIND, ImportOptions.NONE), file);
+    public DryRunAnswer sites(@BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(SiteImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("tiers")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
     @NeedsScope(Scope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPartnerFile", summary = "Try a file of partners")
     public DryRunAnswer tiers(
-            @QueryParam("under") @DefaultValue("") String under, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file);
+            @QueryParam("under") @DefaultValue("") String under, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file);
     }
 
     @POST
     @Path("packing-files")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")
-    public DryRunAnswer packing(@BeanParam LinePlace place, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(LineImporter.KIND, place.options(places)), file);
+    public DryRunAnswer packing(@BeanParam LinePlace place, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(LineImporter.KIND, place.options(places)), file);
     }
 
     @POST
     @Path("passports")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @Consumes({"text/csv", Requests.WORKBOOK, "application/ld+json", "application/json"})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK, "application/ld+json", "application/json"})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPassportFile", summary = "Try a file of passports")
     public DryRunAnswer passports(
             @QueryParam("subject") @DefaultValue("") String subject,
             @QueryParam("pack") @DefaultValue("") String pack,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             byte[] file) {
         return answer(
-                ignored.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)), file);
+                columns.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)), file);
     }
 
     @POST
     @Path("waste-files")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CODES)
     @BodyLimit(mebibytes = 10)
@@ -154,19 +154,19 @@ public class DryRunsResource {
     public DryRunAnswer waste(
             @QueryParam("order") @DefaultValue("") String order,
             @QueryParam("printed") @DefaultValue("") String printed,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             byte[] file) {
-        return answer(ignored.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file);
+        return answer(columns.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file);
     }
 
     @POST
     @Path("adoptions")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySerialFile", summary = "Try a file of serials")
-    public DryRunAnswer serials(@BeanParam SerialParameters said, @BeanParam IgnoredColumns ignored, byte[] file) {
-        return answer(ignored.in(SerialImporter.KIND, said.options()), file);
+    public DryRunAnswer serials(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(SerialImporter.KIND, said.options()), file);
     }
 
     private DryRunAnswer answer(ImportingAtOnce.FileRequest request, byte[] file) {

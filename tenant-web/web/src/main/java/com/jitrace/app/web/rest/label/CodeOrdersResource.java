@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -30,7 +30,7 @@ public class CodeOrdersResource {
     private ImportingAtOnce importing;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CODES)
     @Operation(
             operationId = "orderCodesByFile",
@@ -38,8 +38,8 @@ public class CodeOrdersResource {
             description =
                     "The columns are gtin or sku, quantity and lot. The answer's ids are the new batches. One request at /approvals covers all labels.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response order(@BeanParam LabelOptions labels, @BeanParam IgnoredColumns ignored, byte[] file) {
+    public Response order(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
         return ListAnswer.of(
-                importing.take(ignored.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
+                importing.take(columns.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
     }
 }

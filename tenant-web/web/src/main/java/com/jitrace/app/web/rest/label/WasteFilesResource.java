@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.BodyLimit;
@@ -34,7 +34,7 @@ public class WasteFilesResource {
     private ImportingAtOnce importing;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -51,9 +51,9 @@ public class WasteFilesResource {
                     @QueryParam("printed")
                     @DefaultValue("")
                     String printed,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             byte[] file) {
         return ListAnswer.of(importing.take(
-                ignored.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file, Integer.MAX_VALUE));
+                columns.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file, Integer.MAX_VALUE));
     }
 }

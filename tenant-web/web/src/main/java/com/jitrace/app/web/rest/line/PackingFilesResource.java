@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.BodyLimit;
@@ -51,7 +51,7 @@ public class PackingFilesResource {
     private LastPlaces places;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -62,11 +62,11 @@ public class PackingFilesResource {
     @APIResponseSchema(value = PackingFileAnswer.class, responseCode = "202")
     public Response take(
             @BeanParam LinePlace place,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             @BeanParam AnswerLanguage language,
             byte[] file) {
         ImportingAtOnce.Imported imported =
-                importing.take(ignored.in(LineImporter.KIND, place.options(places)), file, 0);
+                importing.take(columns.in(LineImporter.KIND, place.options(places)), file, 0);
         FileCheck check = imported.check();
         return imported.job()
                 .map(job -> Answers.started(

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.movement;
 
+import com.jitrace.app.web.rest.ColumnParameters;
+import jakarta.ws.rs.BeanParam;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.account.Allowed;
@@ -71,7 +73,7 @@ public class ImportsResource {
     private ImportingMovements importing;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -95,13 +97,15 @@ public class ImportsResource {
                     String act,
             @Parameter(description = "The time zone of times without an offset") @QueryParam("zone") @Nullable
                     String zone,
+            @BeanParam ColumnParameters columns,
             byte[] file) {
         ImportOutcome outcome = importing.read(
                 Optional.ofNullable(act).orElse(""),
                 file,
                 WrittenTime.zone(zone == null ? "" : zone)
                         .orElseThrow(() -> Requests.refuse(
-                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))));
+                                "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown"))),
+                columns.choices());
         return outcome instanceof ImportOutcome.Preview run
                 ? Response.created(address(run.file().id()))
                         .entity(ImportDryRun.of(run))

@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.GoodsFields;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -132,7 +132,7 @@ public class LotsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -140,8 +140,8 @@ public class LotsResource {
             summary = "Import lots from CSV or XLSX",
             description = "The columns are gtin, lot, made, expires, best before, and pack.attribute.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
-        return ListAnswer.of(importing.take(ignored.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
+        return ListAnswer.of(importing.take(columns.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @POST

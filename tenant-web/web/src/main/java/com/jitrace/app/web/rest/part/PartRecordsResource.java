@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.web.rest.ColumnParameters;
+import jakarta.ws.rs.BeanParam;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -173,7 +175,7 @@ public class PartRecordsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 4)
     @Operation(
@@ -185,9 +187,9 @@ public class PartRecordsResource {
             responseCode = "201",
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
-    public Response read(byte[] file) {
+    public Response read(@BeanParam ColumnParameters columns, byte[] file) {
         try {
-            String id = importing.upload(RecordImporter.KIND, file, ImportOptions.NONE);
+            String id = importing.upload(RecordImporter.KIND, file, ImportOptions.NONE, columns.choices());
             return answer(
                     importing.look(id, FileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));

@@ -17,7 +17,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -204,7 +204,7 @@ public class TiersResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -215,10 +215,10 @@ public class TiersResource {
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
             @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             byte[] file) {
         return ListAnswer.of(importing.take(
-                ignored.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
+                columns.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
     }
 
     @POST

@@ -18,7 +18,7 @@ import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.Requests;
@@ -265,7 +265,7 @@ public class PassportsResource {
     @POST
     @Path("imports")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @Consumes({"text/csv", Requests.WORKBOOK, "application/ld+json", "application/json"})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK, "application/ld+json", "application/json"})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -281,14 +281,14 @@ public class PassportsResource {
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response take(
             byte[] file,
-            @BeanParam IgnoredColumns ignored,
+            @BeanParam ColumnParameters columns,
             @Parameter(description = "Replaces the subject that a JSON document names")
                     @QueryParam("subject")
                     @DefaultValue("")
                     String subject,
             @Parameter(description = PACK) @QueryParam("pack") @DefaultValue("") String pack) {
         ImportingAtOnce.Imported imported = importing.take(
-                ignored.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)),
+                columns.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)),
                 file,
                 PassportImporter.PORTION_ROWS_MAX);
         return switch (imported.outcome()) {

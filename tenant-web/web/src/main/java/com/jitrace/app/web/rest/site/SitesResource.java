@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.organisation.site.StaffingSites;
-import com.jitrace.app.web.rest.IgnoredColumns;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -144,7 +144,7 @@ public class SitesResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -152,9 +152,9 @@ public class SitesResource {
             summary = "Import sites from CSV or XLSX",
             description = "The columns are name, kind, country, region, city, address, gln, link and partner.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response take(@BeanParam IgnoredColumns ignored, byte[] file) {
+    public Response take(@BeanParam ColumnParameters columns, byte[] file) {
         return ListAnswer.of(
-                importing.take(ignored.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+                importing.take(columns.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @DELETE

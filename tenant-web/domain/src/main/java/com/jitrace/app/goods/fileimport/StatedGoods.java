@@ -1,0 +1,98 @@
+package com.jitrace.app.goods.fileimport;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import org.hibernate.Session;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Optional;
+import java.util.Map;
+import com.jitrace.app.goods.lot.Lots;
+import java.util.List;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.code.IssuedItem;
+import java.util.HashMap;
+import java.util.function.Function;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFault;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.catalogue.Gtin;
+
+/** Compares the GTIN and the lot that a row states with the item of its code. */
+public final class StatedGoods {
+    public static final FileField GTIN = FileField.of("gtin", Header.GTIN)
+            .firstWith(cell -> !cell.isEmpty())
+            .brokenBy(cell -> false);
+
+    private record StatedLot(FieldRow row, IssuedItem item) {}
+
+    private StatedGoods() {}
+
+    /** A supplied item has its maker's GTIN on its label, and that of its buyer in the records. */
+    public static Optional<FieldFault> otherGtin(FieldRow row, IssuedItem item) {
+        String stated = row.text(GTIN.id());
+        return item.gtin().isContradictedBy(stated)
+                        && Gtin.read(LabelText.of(row.text(MovementColumns.CODE)).gtin())
+                                .map(printed -> printed.isContradictedBy(stated))
+                                .orElse(true)
+                ? Optional.of(row.fault(GTIN.id(), "movements.fault.OTHER_GTIN", item.gtin())
+                        .withCode("OTHER_GTIN"))
+                : Optional.empty();
+    }
+
+    /** For items that are released already. One without a lot contradicts nothing. */
+    static void checkLots(UnitOfWork unitOfWork, FileCheck check, List<Step> steps) {
+        FieldFile file = check.file();
+        Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
+        for (Step step : file.has(ReleaseColumns.LOT) ? steps : List.<Step>of()) {
+            FieldRow row = file.row(file.table().row(step.row()));
+            if (step.goods() instanceof Selection.Found found
+                    && !(step.action() instanceof Action.Release)
+                    && !row.text(ReleaseColumns.LOT).isEmpty()) {
+                found.items().forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
+                        .add(new StatedLot(row, item)));
+            }
+        }
+        byBrand.forEach((brand, rows) -> unitOfWork
+                .readDatabaseOf(brand, session -> inOtherLots(session, rows))
+                .forEach(row -> check.fault(row.fault(
+                                ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
+                        .withCode("OTHER_LOT"))));
+    }
+
+    private static List<FieldRow> inOtherLots(Session session, List<StatedLot> rows) {
+        RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+        Function<StatedLot, Run.Span> span =
+                one -> new Run.Span(one.item().index(), one.item().index());
+        rows.stream()
+                .collect(Collectors.groupingBy(one -> one.item().ref(), Collectors.mapping(span, Collectors.toList())))
+                .forEach(runs::preload);
+        Map<String, List<StatedLot>> byLot = rows.stream()
+                .collect(Collectors.groupingBy(one -> runs.within(one.item().ref(), span.apply(one))
+                        .getFirst()
+                        .state()
+                        .lot()));
+        return Lots.labels(session, byLot.keySet()).entrySet().stream()
+                .flatMap(lot -> byLot.getOrDefault(lot.getKey(), List.of()).stream()
+                        .map(StatedLot::row)
+                        .filter(row -> !isSame(row.text(ReleaseColumns.LOT), lot.getValue())))
+                .toList();
+    }
+
+    /** Spreadsheets drop leading zeros. */
+    private static boolean isSame(String stated, String label) {
+        return stated.equals(label)
+                || Lots.tidy(stated)
+                        .replaceFirst("^0+", "")
+                        .equalsIgnoreCase(Lots.tidy(label).replaceFirst("^0+", ""));
+    }
+}

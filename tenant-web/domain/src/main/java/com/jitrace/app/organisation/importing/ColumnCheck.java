@@ -1,0 +1,116 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.table.ValueKind;
+import java.util.regex.Pattern;
+import java.util.Optional;
+import com.jitrace.app.table.IdentifierDoubts;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ColumnSample;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.Header;
+
+/** Judges the column of each field by its values: whether another column fits better, and whether its identifiers are whole. */
+final class ColumnCheck {
+    /** A GS1 link, element string or EPC, which names the same item as the serial in it. */
+    private static final Pattern WITH_GTIN = Pattern.compile("(?i)/21/|\\(21\\)|:sgtin:|^(]..)?01[0-9]{14}");
+
+    private final FileCheck check;
+    private final FieldFile file;
+
+    ColumnCheck(FileCheck check) {
+        this.check = check;
+        this.file = check.file();
+    }
+
+    void run() {
+        for (FileField field : file.fields()) {
+            if (!file.has(field.id()) || field.isDispensable()) {
+                continue;
+            }
+            boolean asked = !file.isChosen(field) && askAboutRival(field);
+            if (!asked
+                    && IdentifierDoubts.concern(file.kindOf(field))
+                    && !file.choices().has(file.column(field.id()), ColumnChoices.Answer.ACCEPT)) {
+                doubt(field);
+            }
+        }
+    }
+
+    private boolean askAboutRival(FileField field) {
+        ColumnSample own = ColumnSample.of(file.table(), file.column(field.id()));
+        boolean mayHaveRival = field.kind() == ValueKind.NEW_IDENTIFIER
+                || field.kind() == ValueKind.CODE
+                || !own.fits(field.kind());
+        if (own.cells().isEmpty() || !mayHaveRival) {
+            return false;
+        }
+        Optional<Integer> rival = file.undecided(header -> true)
+                .filter(column -> !check.isUnclear(column) && isRival(field, own, column))
+                .findFirst();
+        rival.ifPresent(column -> {
+            check.markUnclear(column);
+            check.fault(FieldFault.of(
+                            "",
+                            isEndOfRange(own, column) ? "table.range-column" : "table.column-rival",
+                            file.table().name(file.column(field.id())),
+                            FieldFault.cut(own.first()),
+                            file.table().name(column),
+                            FieldFault.cut(ColumnSample.of(file.table(), column).first()),
+                            field.id())
+                    .withCode(FileCheck.UNCLEAR));
+        });
+        return rival.isPresent();
+    }
+
+    private boolean isRival(FileField field, ColumnSample own, int column) {
+        boolean isCalled = field.isCalled(file.table().header().get(column));
+        if (!isCalled && field.kind() != ValueKind.NEW_IDENTIFIER) {
+            return false;
+        }
+        ColumnSample other = ColumnSample.of(file.table(), column);
+        boolean isDoubtful = own.isCounter() || own.isRepeated() || !own.fits(field.kind());
+        return switch (field.kind()) {
+            // nothing can look up which of two new identifiers is printed on the goods
+            case NEW_IDENTIFIER ->
+                isEndOfRange(own, column)
+                        || (isCalled
+                                ? other.tellsRowsApart() && !nameTheSame(own.first(), other.first())
+                                : isDoubtful && other.looksLikeIdentifiers() && !Header.isKnown(file.table().header().get(column)));
+            case CODE -> isDoubtful && other.tellsRowsApart() && !nameTheSame(own.first(), other.first());
+            default -> other.fits(field.kind());
+        };
+    }
+
+    private boolean isEndOfRange(ColumnSample own, int column) {
+        if (!Header.LAST.test(file.table().header().get(column))) {
+            return false;
+        }
+        ColumnSample last = ColumnSample.of(file.table(), column);
+        return last.tellsRowsApart()
+                && !last.equals(own)
+                && last.first().charAt(0) == own.first().charAt(0);
+    }
+
+    private static boolean nameTheSame(String one, String other) {
+        String longer = one.length() > other.length() ? one : other;
+        String shorter = one.length() > other.length() ? other : one;
+        return one.equals(other)
+                || (WITH_GTIN.matcher(longer).find()
+                        && Pattern.compile("(21[/)]?|\\.)" + Pattern.quote(shorter) + "(?![0-9A-Za-z])").matcher(longer).find());
+    }
+
+    private void doubt(FileField field) {
+        IdentifierDoubts doubts =
+                new IdentifierDoubts(file.kindOf(field), () -> file.rows().map(row -> row.text(field.id())));
+        int column = file.column(field.id());
+        file.rows().filter(FieldRow::isWhole).forEach(row -> doubts.about(row.text(field.id()))
+                .ifPresent(key -> {
+                    check.offer(column, ColumnChoices.Answer.ACCEPT);
+                    check.faultOfValue(
+                            row.fault(field.id(), key, file.table().name(column), FieldFault.cut(row.text(field.id()))));
+                }));
+    }
+}

@@ -1,0 +1,47 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.upkeep.Term;
+import com.jitrace.app.organisation.tenancy.Sql;
+import org.hibernate.Session;
+import java.util.List;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import com.jitrace.app.table.ColumnChoices;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+
+/** The choices of columns for recorded files, in the open database of their organisation. */
+@Dependent
+public class FileLayoutRepository {
+    public static final List<String> EXPORTED_TABLES = List.of("file_layout");
+
+    /** Long enough for a file that comes once a year. */
+    private static final Duration KEPT = Duration.ofDays(400);
+
+    private final Session session;
+
+    @Inject
+    FileLayoutRepository(Session session) {
+        this.session = session;
+    }
+
+    ColumnChoices find(String layout) {
+        return Sql.of("SELECT columns_chosen FROM file_layout WHERE layout = ?", layout).texts(session).stream()
+                .findFirst()
+                .map(ColumnChoices::parse)
+                .orElse(ColumnChoices.NONE);
+    }
+
+    void store(String layout, ColumnChoices choices, long now) {
+        Sql.of(
+                        "INSERT INTO file_layout (layout, columns_chosen, used_at) VALUES (?)"
+                                + " ON DUPLICATE KEY UPDATE columns_chosen = VALUES(columns_chosen), used_at = VALUES(used_at)",
+                        List.of(layout, choices.text(), now))
+                .execute(session);
+    }
+
+    @Produces
+    static Term term() {
+        return new Term("file_layout", List.of("layout"), "used_at", "TRUE", KEPT);
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.table.ValueKind;
+import java.util.stream.Stream;
+import java.util.Set;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.table.RowMark;
+import java.util.function.Predicate;
+import com.jitrace.app.table.MarkedCells;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.HashSet;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.Table;
+
+/**
+ * Finds the rows that say that they do not count, in any column that the importer does not read. In a list of events each is a fault that can be left
+ * out; for any other file the sender is asked what becomes of them.
+ */
+final class MarkCheck {
+    /** The code of a marked row's fault. */
+    private static final String MARKED = "STATUS";
+
+    private final FileCheck check;
+    private final FieldFile file;
+    private final Set<RowMark> marks;
+    private final LocalDate today;
+
+    MarkCheck(FileCheck check, Set<RowMark> marks, LocalDate today) {
+        this.check = check;
+        this.file = check.file();
+        this.marks = marks;
+        this.today = today;
+    }
+
+    void ofEvents() {
+        Stream.concat(statusFields().map(file::column), unreadColumns()).forEach(column -> marked(column)
+                .forEach(row -> {
+                    if (file.fieldOf(column).isEmpty()) {
+                        check.markUnclear(column);
+                    }
+                    check.faultOfValue(FieldFault.of(
+                                    file.fieldOf(column), "table.row-marked", name(column), cell(row, column))
+                            .withCode(MARKED)
+                            .withValue(cell(row, column))
+                            .inLine(row.line()));
+                }));
+    }
+
+    void ofOtherRows() {
+        Predicate<Integer> skips = column -> file.choices().has(column, ColumnChoices.Answer.SKIP_ROWS);
+        unreadColumns().filter(skips).forEach(this::skip);
+        if (check.count(RowEffect.SKIP) > 0 && file.rows().findAny().isEmpty()) {
+            check.fault(FieldFault.of("", "table.all-skipped"));
+        }
+        unreadColumns().filter(skips.negate()).forEach(this::ask);
+    }
+
+    private void skip(int column) {
+        List<FieldRow> rows = marked(column).toList();
+        for (FieldRow row : rows) {
+            file.skip(row.line());
+            check.row(row.line(), RowEffect.SKIP, () -> RowChange.of(name(column) + ": " + cell(row, column)));
+        }
+        if (!rows.isEmpty()) {
+            check.note(Sentence.of("table.rows-skipped", name(column), rows.size()));
+        }
+    }
+
+    private void ask(int column) {
+        marked(column).filter(row -> !isRejectedByOwnStatus(row)).findFirst().ifPresent(row -> {
+            check.markUnclear(column);
+            check.offer(column, ColumnChoices.Answer.SKIP_ROWS);
+            check.fault(FieldFault.of("", "table.rows-marked", name(column), cell(row, column), row.line())
+                    .withCode(FileCheck.UNCLEAR));
+        });
+    }
+
+    /** The importer deals with such a row. */
+    private boolean isRejectedByOwnStatus(FieldRow row) {
+        return statusFields()
+                .anyMatch(field -> RowStatus.below(file.header(field)).apply(row.text(field)) == RowStatus.BAD);
+    }
+
+    private Stream<String> statusFields() {
+        return file.fields().stream()
+                .filter(field -> field.kind() == ValueKind.STATUS && file.has(field.id()))
+                .map(FileField::id);
+    }
+
+    /** Without those that were left out of this very file together with what they say. */
+    private Stream<Integer> unreadColumns() {
+        return IntStream.range(0, file.table().header().size())
+                .filter(column -> file.fieldOf(column).isEmpty())
+                .filter(column -> !file.choices().leftOut().contains(column)
+                        || file.choices().answers().containsKey(column))
+                .boxed();
+    }
+
+    private Stream<FieldRow> marked(int column) {
+        Set<RowMark> asked = new HashSet<>(marks);
+        if (file.choices().has(column, ColumnChoices.Answer.LEFT_OUT_BEFORE)) {
+            asked.remove(RowMark.UNKNOWN_STATUS);
+        }
+        MarkedCells cells = new MarkedCells(file.table(), column, asked, today);
+        return cells.isPossible()
+                ? file.rows().filter(row -> row.isWhole() && cells.test(Table.cell(row.cells(), column)))
+                : Stream.empty();
+    }
+
+    private String name(int column) {
+        return file.table().name(column);
+    }
+
+    private static String cell(FieldRow row, int column) {
+        return FieldFault.cut(Table.cell(row.cells(), column));
+    }
+}

@@ -1,0 +1,134 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.text.WrittenYesNo;
+import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.WrittenDay;
+import com.jitrace.app.text.Spelling;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Map;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.HashMap;
+import java.util.function.Function;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+
+/** Tells the cells of one column that have a {@link RowMark}: by their words under any header, and by what the header asks. */
+public final class MarkedCells implements Predicate<String> {
+    private static final int CHARACTERS_MAX = 80;
+    private static final int REMEMBERED_MAX = 1_000;
+
+    private static final Pattern VALID = Pattern.compile("(is|是否)?(valid|有效|gultig|valide|valido)");
+    private static final Pattern ACTIVE = Pattern.compile("(is|是否)?(active|enabled|启用|可用|aktiv|actif|activo)(状态)?");
+    private static final Pattern LAST_DAY = Pattern.compile(
+            "ends?(at|on|date)?|valid(until|to|through)|(date)?expire[sd](at|on|date)?|(结束|截止|过期|失效|到期)(时间|日期)|gultigbis");
+    private static final Pattern CLAUSE_END = Pattern.compile("[,，;；:：(（。!！]| [-–—] ");
+    private static final Pattern TICK = Pattern.compile("[√✓✔☑*]");
+
+    /** Also the days that databases write for "never". */
+    private static final Pattern NOTHING = Pattern.compile("[^1-9]*|(0001|1900|1970)[-/]0?1[-/]0?1.*");
+
+    private final Set<RowMark> marks;
+    private final List<Predicate<String>> tests = new ArrayList<>();
+    private final Map<String, Boolean> known = new HashMap<>();
+
+    /** @param marks those that matter in this file */
+    public MarkedCells(Table table, int column, Set<RowMark> marks, LocalDate today) {
+        this.marks = marks;
+        String header = table.header().get(column);
+        ValueKind kind = Header.kindOf(header);
+        if (kind == ValueKind.TEXT || kind == ValueKind.STATUS) {
+            tests.add(this::hasWord);
+        }
+        if (marks.contains(RowMark.UNKNOWN_STATUS) && kind == ValueKind.STATUS) {
+            Function<String, RowStatus> statuses = RowStatus.below(header);
+            tests.add(cell -> statuses.apply(cell) != RowStatus.GOOD);
+        }
+        addFlags(Spelling.fold(header));
+        if (marks.contains(RowMark.OVERDUE)
+                && (Header.EXPIRES.test(header) || LAST_DAY.matcher(Spelling.fold(header)).matches())) {
+            tests.add(cell -> isBefore(cell, today));
+        }
+        if (kind == ValueKind.AMOUNT) {
+            addAmounts(table, column);
+        }
+    }
+
+    private void addFlags(String header) {
+        if (marks.stream().anyMatch(mark -> mark != RowMark.EXPIRED && mark.isFlag(header))) {
+            boolean namesPerson = header.endsWith("by") || header.endsWith("人");
+            tests.add(cell -> isYes(cell)
+                    || (namesPerson ? !IdentifierCells.isPlaceholder(cell) : !NOTHING.matcher(cell).matches()));
+        } else if (marks.contains(RowMark.EXPIRED) && RowMark.EXPIRED.isFlag(header)) {
+            tests.add(MarkedCells::isYes); // its days are those of the future too
+        } else if ((marks.contains(RowMark.VOIDED) && VALID.matcher(header).matches())
+                || (marks.contains(RowMark.WITHDRAWN) && ACTIVE.matcher(header).matches())) {
+            tests.add(cell -> WrittenYesNo.read(cell).equals(Optional.of(false)));
+        }
+    }
+
+    private void addAmounts(Table table, int column) {
+        boolean isQuantity = Header.QUANTITY.or(Header.MOVED_QUANTITY).test(table.header().get(column));
+        if (marks.contains(RowMark.NEGATIVE)) {
+            tests.add(cell -> WrittenNumber.isNegative(cell)
+                    || (isQuantity && WrittenNumber.count(cell).equals(Optional.of(0))));
+        }
+        if (marks.contains(RowMark.MANY) && isQuantity) {
+            Set<String> beyondRows = beyondTheirRows(table, column);
+            tests.add(beyondRows::contains);
+        }
+    }
+
+    /** An ERP writes the quantity of an order's line beside each of its serials, or beside the first. */
+    private static Set<String> beyondTheirRows(Table table, int column) {
+        Map<String, Integer> rows = new HashMap<>();
+        String above = "";
+        for (List<String> row : table.rows()) {
+            above = Table.cell(row, column).isEmpty() ? above : Table.cell(row, column);
+            rows.merge(above, 1, Integer::sum);
+        }
+        rows.entrySet().removeIf(one -> WrittenNumber.converted(one.getKey(), "").stream()
+                .limit(1) // 1.000 is one
+                .map(BigDecimal::intValue)
+                .noneMatch(quantity -> quantity > 1 && one.getValue() % quantity != 0));
+        return rows.keySet();
+    }
+
+    private static boolean isYes(String cell) {
+        return WrittenYesNo.read(cell).orElseGet(() -> TICK.matcher(cell).matches());
+    }
+
+    private static boolean isBefore(String cell, LocalDate today) {
+        List<WrittenDay> days = WrittenDay.meanings(cell.split("[ T](?=[0-9]{1,2}:)", 2)[0]);
+        return !days.isEmpty()
+                && !NOTHING.matcher(cell).matches()
+                && days.stream().allMatch(day -> day.last().isBefore(today));
+    }
+
+    /** A remark counts by its first clause, as in "void, wrong address". */
+    private boolean hasWord(String cell) {
+        String word = Spelling.fold(CLAUSE_END.split(cell, 2)[0]);
+        return marks.stream().anyMatch(mark -> mark.isWord(word));
+    }
+
+    /** False if no cell of the column can have a mark. */
+    public boolean isPossible() {
+        return !tests.isEmpty();
+    }
+
+    @Override
+    public boolean test(String cell) {
+        if (cell.isEmpty()) {
+            return false;
+        }
+        if (known.size() >= REMEMBERED_MAX) {
+            known.clear();
+        }
+        return known.computeIfAbsent(
+                cell.substring(0, Math.min(cell.length(), CHARACTERS_MAX)),
+                start -> tests.stream().anyMatch(one -> one.test(start)));
+    }
+}

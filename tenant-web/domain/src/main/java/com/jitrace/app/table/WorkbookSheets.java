@@ -1,0 +1,103 @@
+package com.jitrace.app.table;
+
+import com.jitrace.app.text.Sentence;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.List;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.ArrayList;
+
+/**
+ * Takes the cells of a workbook's visible sheets as texts, and keeps the first of the sheets that look most like a table of this kind. It stops when the
+ * cells have more text than the limit. Hidden rows are left out, and merged cells count for each of their rows.
+ */
+final class WorkbookSheets {
+    /** Most visible sheets that are searched for the table. */
+    static final int SHEETS_MAX = 8;
+
+    /** Calls {@link #put} for each cell of a row, and then {@link #endRow}; the rows in their order. */
+    @FunctionalInterface
+    interface SheetRows {
+        void read() throws IOException, UnreadableTable;
+    }
+
+    private final TableKind kind;
+    private final List<String> row = new ArrayList<>();
+    private Grid grid;
+    private MergedCells merged = new MergedCells(List.of());
+    private @Nullable Grid best;
+    private Optional<UnreadableTable> beyondLimit = Optional.empty();
+    private int bytesLeft = Spreadsheet.TABLE_BYTES_MAX;
+    private int hiddenRows;
+
+    WorkbookSheets(TableKind kind) {
+        this.kind = kind;
+        this.grid = new Grid(kind, true);
+    }
+
+    /** @param name present if the workbook has several */
+    void add(Optional<String> name, MergedCells mergedCells, SheetRows rows) throws IOException {
+        grid = new Grid(kind, true);
+        merged = mergedCells;
+        hiddenRows = 0;
+        row.clear();
+        Optional<UnreadableTable> fault = Optional.empty();
+        try {
+            rows.read();
+        } catch (UnreadableTable e) {
+            fault = Optional.of(e); // counts only if this sheet is the table
+        }
+        if (hiddenRows > 0) {
+            grid.note(Sentence.of("table.hidden", hiddenRows));
+        }
+        name.ifPresent(one -> grid.note(Sentence.of("table.sheet", one)));
+        if (best == null || grid.likeness() > best.likeness()) {
+            best = grid;
+            beyondLimit = fault;
+        }
+    }
+
+    void put(int line, int column, String text) throws IOException, UnreadableTable {
+        bytesLeft -= utf8Bytes(text);
+        if (bytesLeft < 0) {
+            throw new IOException("the cells have more than " + Spreadsheet.TABLE_BYTES_MAX + " bytes of text");
+        }
+        if (column < kind.columnsMax()) {
+            row.addAll(Collections.nCopies(Math.max(0, column + 1 - row.size()), ""));
+            row.set(column, text);
+        } else if (!text.isBlank()) {
+            throw new UnreadableTable("table.too-many-columns", line, kind.columnsMax());
+        }
+    }
+
+    void endRow(int line, boolean isHidden) throws IOException, UnreadableTable {
+        for (Map.Entry<Integer, String> cell : merged.fromAbove(line, row).entrySet()) {
+            put(line, cell.getKey(), cell.getValue());
+        }
+        if (!isHidden) {
+            grid.add(line, row);
+        } else if (!row.stream().allMatch(String::isBlank)) {
+            hiddenRows++;
+        }
+        row.clear();
+    }
+
+    Grid best() throws UnreadableTable {
+        if (best == null || beyondLimit.isPresent()) {
+            throw beyondLimit.orElseGet(() -> new UnreadableTable("table.empty"));
+        }
+        return best;
+    }
+
+    /** At least as many bytes as the text has in UTF-8, without encoding it. */
+    private static int utf8Bytes(String text) {
+        int bytes = text.length();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            bytes += c < 0x80 ? 0 : c < 0x800 ? 1 : 2;
+        }
+        return bytes;
+    }
+}

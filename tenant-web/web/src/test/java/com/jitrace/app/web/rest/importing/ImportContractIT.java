@@ -1,0 +1,254 @@
+package com.jitrace.app.web.rest.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.web.console.list.TestListExport;
+import com.jitrace.app.testing.TestApplication;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import com.jitrace.app.table.SheetFormat;
+import java.util.Set;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.organisation.importing.RowChange;
+import java.util.Objects;
+import com.jitrace.app.table.NamedChoices;
+import java.util.Map;
+import com.jitrace.app.table.ListOutcome;
+import java.util.List;
+import java.util.stream.IntStream;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.organisation.importing.FileCheck;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.function.BiFunction;
+import java.util.ArrayList;
+import static java.util.Map.entry;
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.BeanManager;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+
+/** What each import owes to the values of a file. An importer joins by its sample in {@link ImportSamples}, and fails here without one. */
+class ImportContractIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    /** For each mark, columns that give it to the second row: the header, and the cells of both rows. */
+    private static final Map<RowMark, List<String>> MARKS = Map.ofEntries(
+            entry(RowMark.VOIDED, List.of("作废状态|未作废|已作废", "Remark||VOID - wrong address", "是否有效|是|否")),
+            entry(RowMark.CANCELLED, List.of("Cancelled at||2026-03-01 10:00")),
+            entry(RowMark.WITHDRAWN, List.of("Active|TRUE|FALSE")),
+            entry(RowMark.REJECTED, List.of("QA|合格|不合格")),
+            entry(RowMark.RETURNED, List.of("业务类别|销售出库|销售退货")),
+            entry(RowMark.USED, List.of("Times Used|0|1", "核销时间||2026-03-01")),
+            entry(RowMark.EXPIRED, List.of("Is expired|N|Y")),
+            entry(RowMark.OVERDUE, List.of("End|2099-01-01 00:00:00 -0400|2020-01-01 00:00:00 -0400")),
+            entry(RowMark.NEGATIVE, List.of("实发数量|1|-1", "Amount|9.90|(9.90)")),
+            entry(RowMark.MANY, List.of("Qty|1|3")),
+            entry(RowMark.UNKNOWN_STATUS, List.of("Order status|OK|on hold")));
+
+    @TestFactory
+    Stream<DynamicNode> eachImporter() {
+        return APPLICATION.the(BeanManager.class).createInstance().select(Importer.class, Any.Literal.INSTANCE).stream()
+                .sorted(Comparator.comparing(Importer::kind))
+                .map(importer -> dynamicContainer(
+                        importer.kind(),
+                        Stream.of(importer).map(Contract::new).flatMap(Contract::tests)));
+    }
+
+    private static final class Contract {
+        private final Importer importer;
+        private final ImportSample sample;
+        private final FileCheck plain;
+
+        Contract(Importer importer) {
+            this.importer = importer;
+            this.sample = ImportSamples.of(importer.kind())
+                    .orElseThrow(() -> new AssertionError("Add a sample of " + importer.kind() + " to ImportSamples."));
+            this.plain = check(sample.rows());
+        }
+
+        Stream<DynamicTest> tests() {
+            assertThat(plain.faults()).as(importer.kind()).isEmpty();
+            assertThat(plain.rowsToRecord()).as(importer.kind()).isEqualTo(2);
+            return Stream.of(
+                    dynamicTest("each format reads the same", this::formats),
+                    dynamicTest("totals, repeated headers and footers are left out", this::reportRows),
+                    dynamicTest("identifiers are read without widths and guards", this::spellings),
+                    dynamicTest("a damaged identifier, or one that stands for many, is not recorded", this::damages),
+                    dynamicTest("row numbers do not take the place of a better column", this::rivals),
+                    dynamicTest("a row that does not count needs an answer", this::marks),
+                    dynamicTest("what is exported comes back", this::exports));
+        }
+
+        private void formats() {
+            assertAsPlain(check(TestSheets.binaryWorkbook(sample.rows()), NamedChoices.NONE), "XLS");
+            for (SheetFormat format : SheetFormat.values()) {
+                assertAsPlain(check(TestSheets.written(format, sample.rows()), NamedChoices.NONE), format);
+            }
+        }
+
+        private void reportRows() {
+            List<List<String>> rows = sample.rows();
+            List<List<String>> report = List.of(
+                    rows.get(0), rows.get(1), line("Subtotal"), rows.get(0), rows.get(2), line("合  计"), line("制表人：王芳"));
+            assertAsPlain(check(report), "report");
+        }
+
+        private List<String> line(String first) {
+            List<String> cells = new ArrayList<>(Collections.nCopies(sample.rows().getFirst().size(), ""));
+            cells.set(0, first);
+            return cells;
+        }
+
+        private void spellings() {
+            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE)) {
+                assertAsPlain(check(changed(column, (row, cell) -> cell.isEmpty() ? "" : "'" + cell)), column);
+            }
+            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+                assertAsPlain(check(changed(column, (row, cell) -> inFullWidth(cell))), column);
+            }
+        }
+
+        private void damages() {
+            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+                for (String cell : List.of("8.61357E+19", "86135729044183600000")) {
+                    List<List<String>> rows = changed(column, (row, old) -> row == 2 ? cell : old);
+                    FileCheck check = check(TestSheets.binaryWorkbook(rows, "[0-9]{20}"), NamedChoices.NONE);
+                    assertThat(check.shown().toString()).as("column " + column).doesNotContain("61357");
+                    assertThat(check.isGood() && check.notes().equals(plain.notes())).isFalse();
+                }
+            }
+            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.CODE)) {
+                assertThat(check(changed(column, (row, cell) -> row == 2 ? "A1001, A1002" : cell)).faultyRows())
+                        .as("column " + column)
+                        .contains(2);
+            }
+        }
+
+        private void rivals() {
+            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.CODE, ValueKind.DAY, ValueKind.PLACE)) {
+                List<List<String>> rows = changed(column, (row, cell) -> String.valueOf(row));
+                FileCheck check = check(with(rows, List.of(
+                        field(column).label().chinese(), sample.rows().get(1).get(column), sample.rows().get(2).get(column))));
+                if (check.isGood()) {
+                    assertAsPlain(check, column);
+                }
+            }
+        }
+
+        private void marks() {
+            Set<RowMark> marks = importer.marks(plain.file(), sample.options());
+            assertThat(marks).containsAnyOf(RowMark.VOIDED, RowMark.NEGATIVE);
+            for (String marking : marks.stream().flatMap(mark -> Objects.requireNonNull(MARKS.get(mark)).stream()).toList()) {
+                List<String> column = List.of(marking.split("\\|", -1));
+                byte[] file = TestSheets.written(SheetFormat.CSV, with(sample.rows(), column));
+                FileCheck check = check(file, NamedChoices.NONE);
+                assertThat(check.isGood()).as(marking).isFalse();
+                if (check.file().fieldOf(sample.rows().getFirst().size()).isEmpty()) {
+                    assertAnswered(check, file, List.of(column.getFirst()));
+                }
+            }
+        }
+
+        private void assertAnswered(FileCheck asked, byte[] file, List<String> header) {
+            assertThat(asked.faults()).singleElement().satisfies(fault -> assertThat(fault.in(Texts.in(Language.ENGLISH)))
+                    .contains("ignore=" + header.getFirst()));
+            assertAsPlain(check(file, new NamedChoices(List.of(), header, List.of(), List.of())), header);
+            FileCheck skipped = check(file, new NamedChoices(List.of(), List.of(), List.of(), header));
+            assertThat(changes(skipped)).as(header.getFirst()).isEqualTo(changes(plain).subList(0, 1));
+        }
+
+        /** Exports write the fields' labels as headers. A list's own export is taken from the console's page. */
+        private void exports() {
+            for (Language language : Language.CONSOLE) {
+                List<List<String>> rows = new ArrayList<>(sample.rows());
+                rows.set(0, IntStream.range(0, rows.getFirst().size())
+                        .mapToObj(column -> field(column).label().in(language))
+                        .toList());
+                assertAsPlain(check(rows), rows.getFirst());
+            }
+            sample.list().ifPresent(list -> {
+                assertThat(asSender(() -> APPLICATION
+                                        .the(ImportingAtOnce.class)
+                                        .take(request(NamedChoices.NONE), TestSheets.written(SheetFormat.CSV, sample.rows()), 2))
+                                .outcome())
+                        .isInstanceOf(ListOutcome.Stored.class);
+                APPLICATION.settleAndPublish();
+                Language.CONSOLE.forEach(language -> Stream.of(SheetFormat.values()).forEach(format -> {
+                    FileCheck back = check(asSender(() -> TestListExport.of(list.facelet(), list.id(), language, format)), NamedChoices.NONE);
+                    assertThat(back.faults()).as(language + " " + format).isEmpty();
+                    assertThat(changes(back)).as(language + " " + format).isEmpty();
+                    assertThat(back.count(RowEffect.KEEP)).isGreaterThanOrEqualTo(2);
+                }));
+            });
+        }
+
+        private FileField field(int column) {
+            return plain.file().fields().stream()
+                    .filter(field -> plain.file().column(field.id()) == column)
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        private List<Integer> columns(ValueKind... kinds) {
+            return plain.file().columns().values().stream()
+                    .filter(column -> List.of(kinds).contains(plain.file().kindOf(field(column))))
+                    .toList();
+        }
+
+        /** @param cells by the number of the row, from 1, and the sample's cell */
+        private List<List<String>> changed(int column, BiFunction<Integer, String, String> cells) {
+            List<List<String>> rows = sample.rows().stream().<List<String>>map(ArrayList::new).toList();
+            IntStream.range(1, rows.size())
+                    .forEach(row -> rows.get(row).set(column, cells.apply(row, rows.get(row).get(column))));
+            return rows;
+        }
+
+        private void assertAsPlain(FileCheck check, Object variant) {
+            assertThat(check.faults()).as("%s", variant).isEmpty();
+            assertThat(changes(check)).as("%s", variant).isEqualTo(changes(plain));
+        }
+
+        private FileCheck check(List<List<String>> rows) {
+            return check(TestSheets.written(SheetFormat.CSV, rows), NamedChoices.NONE);
+        }
+
+        private FileCheck check(byte[] file, NamedChoices choices) {
+            return asSender(() -> APPLICATION.the(ImportingAtOnce.class).dryRun(request(choices), file, new FileCheck.Window(0, 100)));
+        }
+
+        private ImportingAtOnce.FileRequest request(NamedChoices choices) {
+            return new ImportingAtOnce.FileRequest(importer.kind(), sample.options(), choices);
+        }
+
+        private <T> T asSender(Supplier<T> work) {
+            return sample.sender().as(sample.role(), work);
+        }
+    }
+
+    private static List<RowChange> changes(FileCheck check) {
+        return check.shown().stream()
+                .filter(row -> row.effect() == RowEffect.ADD || row.effect() == RowEffect.CHANGE)
+                .map(FileCheck.ShownRow::change)
+                .toList();
+    }
+
+    private static List<List<String>> with(List<List<String>> rows, List<String> column) {
+        return IntStream.range(0, rows.size())
+                .mapToObj(row -> Stream.concat(rows.get(row).stream(), Stream.of(column.get(row))).toList())
+                .toList();
+    }
+
+    private static String inFullWidth(String cell) {
+        return cell.chars().mapToObj(c -> Character.toString(c - '!' + '！')).collect(Collectors.joining());
+    }
+}
