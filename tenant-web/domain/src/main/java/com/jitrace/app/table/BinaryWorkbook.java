@@ -229,7 +229,7 @@ final class BinaryWorkbook {
 
     /** Programs that cannot compute formulas ask for that, and store 0 or nothing. */
     private String result(FormulaRecord formula) {
-        return switch (formula.getCachedResultTypeEnum()) {
+        return switch (formula.getCachedResultType()) {
             case NUMERIC -> formula.getValue() == 0 && formula.isCalcOnLoad() ? Table.NOT_COMPUTED : shown(formula.getValue(), formula);
             case BOOLEAN -> truth(formula.getCachedBooleanValue());
             case ERROR -> FormulaError.forInt(formula.getCachedErrorValue()).getString();

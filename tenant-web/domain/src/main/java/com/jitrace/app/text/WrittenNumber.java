@@ -19,7 +19,7 @@ public final class WrittenNumber {
 
     /** Accountants write a negative number in brackets, or with the sign behind it. */
     private static final Pattern NEGATIVE =
-            Pattern.compile("[^0-9]*-[^0-9]*[0-9.,' ]*[1-9][^-]*|[^0-9]*\([^0-9]*[0-9.,' ]*[1-9].*|.*[1-9].*-");
+            Pattern.compile("[^0-9]*-[^0-9]*[0-9.,' ]*[1-9][^-]*|[^0-9]*\\([^0-9]*[0-9.,' ]*[1-9].*|.*[1-9].*-");
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]万?) ?(\\p{L}+2?)");
     private static final String TEN_THOUSAND = "万";
