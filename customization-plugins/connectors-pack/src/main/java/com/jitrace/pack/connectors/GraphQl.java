@@ -3,6 +3,7 @@ package com.jitrace.pack.connectors;
 import com.jitrace.spi.connector.ConnectorFault;
 import com.jitrace.spi.connector.Conversation;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Requests to a GraphQL server, which reports its errors with the status 200. */
 final class GraphQl {
@@ -10,9 +11,22 @@ final class GraphQl {
 
     static Conversation<JsonPart> ask(
             String path, Map<String, String> headers, String query, Map<String, ?> variables) {
+        return ask(path, headers, query, variables, error -> false);
+    }
+
+    /** @param harmless an error about a field that the caller can do without */
+    static Conversation<JsonPart> ask(
+            String path,
+            Map<String, String> headers,
+            String query,
+            Map<String, ?> variables,
+            Predicate<JsonPart> harmless) {
         return Conversation.call(path, headers, JsonPart.write(Map.of("query", query, "variables", variables)))
                 .map(JsonPart::parse)
-                .map(answer -> withoutErrors(answer, "errors").required("data"));
+                .map(answer -> answer.at("errors").list().stream().allMatch(harmless)
+                        ? answer
+                        : withoutErrors(answer, "errors"))
+                .map(answer -> answer.required("data"));
     }
 
     static JsonPart withoutErrors(JsonPart answer, String field) {

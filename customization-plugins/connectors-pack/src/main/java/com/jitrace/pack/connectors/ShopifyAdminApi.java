@@ -29,7 +29,14 @@ record ShopifyAdminApi(Map<String, String> headers) {
         return token.map(value -> new ShopifyAdminApi(Map.of("X-Shopify-Access-Token", value)));
     }
 
+    /** The Basic plan hides most of a buyer's address from a merchant's own app, and each hidden field is an error. */
     Conversation<JsonPart> ask(String query, Map<String, ?> variables) {
-        return GraphQl.ask(PATH, headers, query, variables);
+        return GraphQl.ask(
+                PATH,
+                headers,
+                query,
+                variables,
+                error -> error.at("path").list().stream()
+                        .anyMatch(step -> step.text().equals("shippingAddress")));
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import java.util.stream.Stream;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns the rows of a file of movements into steps, and reports each faulty cell. A step's row is its line. */
 final class ImportCheck {
@@ -59,6 +59,9 @@ final class ImportCheck {
 
         /** Issued codes that differ from the typed text by one typing error. */
         List<Code> nearest(String mistyped);
+
+        /** Whether a text begins like the codes of an issued batch. */
+        boolean hasBatch(String text);
     }
 
     private final FileCheck check;
@@ -102,7 +105,8 @@ final class ImportCheck {
                 .toList();
         List<String> unread =
                 others.stream().map(row -> row.text(MovementColumns.CODE)).toList();
-        plain.putAll(codes.translate(Stream.concat(unread.stream(), others.stream().flatMap(row -> withGtin(row).stream()))
+        plain.putAll(codes.translate(Stream.concat(
+                        unread.stream(), others.stream().flatMap(row -> withGtin(row).stream()))
                 .toList()));
         inOtherCase.putAll(inOtherCase(unread));
         ambiguous.addAll(codes.ambiguous(
@@ -177,7 +181,8 @@ final class ImportCheck {
         if (!OF_ITEMS.contains(act) && SelectedItems.isUnit(plain.getOrDefault(typed, typed))) {
             return Optional.of(unit(typed)).filter(unit -> isFirst(row, unit)).map(Selection.Found::ofUnit);
         }
-        Optional<String> byGtin = plain.isEmpty() ? Optional.empty() : withGtin(row).map(plain::get);
+        Optional<String> byGtin =
+                plain.isEmpty() ? Optional.empty() : withGtin(row).map(plain::get);
         Optional<Code> code = Code.read(byGtin.orElse(plain.getOrDefault(typed, label.serial())));
         if (byGtin.isEmpty() && ambiguous.contains(typed)) {
             check.fault(row.fault(MovementColumns.CODE, "capture.ambiguous").withCode("CODE_AMBIGUOUS"));
@@ -187,7 +192,10 @@ final class ImportCheck {
             check.fault(
                     typed.isEmpty()
                             ? MovementProblem.CODE_MISSING.in(row, MovementColumns.CODE)
-                            : MovementProblem.mistyped(row, nearestCode(typed)));
+                            : MovementProblem.mistyped(
+                                    row,
+                                    nearestCode(typed),
+                                    suggestedCodes <= SUGGESTED_CODES_MAX && codes.hasBatch(label.serial())));
         } else if (isFirst(row, code.get().value()) && !located.containsKey(code.get())) {
             check.fault(MovementProblem.CODE_UNKNOWN.in(row, MovementColumns.CODE));
         }

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.RowMark;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -24,6 +23,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,9 +31,12 @@ import jakarta.inject.Inject;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Imports a file of movements of one act: its cells are checked first, and then its goods by the rules for movements. */
@@ -44,6 +47,7 @@ public class MovementImporter implements Importer {
     public static final String ACT = "act";
 
     private static final String ZONE = "zone";
+    private static final Pattern BATCH_REF = Pattern.compile("[0-9A-Z]{5}");
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
@@ -187,6 +191,13 @@ public class MovementImporter implements Importer {
             @Override
             public List<Code> nearest(String mistyped) {
                 return visibleCodes.nearest(self, mistyped);
+            }
+
+            @Override
+            public boolean hasBatch(String text) {
+                Matcher ref = BATCH_REF.matcher(text.toUpperCase(Locale.ROOT));
+                return ref.lookingAt()
+                        && visibleCodes.findBatch(self, ref.group()).isPresent();
             }
         };
     }

@@ -30,7 +30,7 @@ enum MovementProblem {
     private static final Pattern CUT_SSCC = Pattern.compile("[0-9]{15}000|[0-9][.,][0-9]+[eE]\\+?1[67]");
 
     /** Any other text is more likely a serial that is not adopted. */
-    private static final Pattern NEARLY_A_CODE = Pattern.compile("(?![0-9]+$)[0-9A-Za-z]{18,22}");
+    private static final Pattern CODE_FORM = Pattern.compile("(?![0-9]+$)[0-9A-Za-z]{" + Code.LENGTH + "}");
 
     FieldFault in(FieldRow row, String field, Object... arguments) {
         if (this == CODE_MISSING && !row.file().has(field)) {
@@ -42,8 +42,11 @@ enum MovementProblem {
                 .withCode(name());
     }
 
-    /** @param meant the only issued code that is near, or "" */
-    static FieldFault mistyped(FieldRow row, String meant) {
+    /**
+     * @param meant the only issued code that is near, or ""
+     * @param ofBatch whether the text begins like the codes of an issued batch
+     */
+    static FieldFault mistyped(FieldRow row, String meant, boolean ofBatch) {
         String typed = row.text(MovementColumns.CODE);
         String serial = LabelText.of(typed).serial();
         FieldFault fault = CODE_MISTYPED.in(row, MovementColumns.CODE);
@@ -55,7 +58,7 @@ enum MovementProblem {
             return row.fault(MovementColumns.CODE, "capture.several-labels").withCode("SEVERAL_LABELS");
         } else if (CUT_SSCC.matcher(typed).matches()) {
             return fault;
-        } else if (meant.isEmpty() && !NEARLY_A_CODE.matcher(serial).matches()) {
+        } else if (meant.isEmpty() && !ofBatch && !CODE_FORM.matcher(serial).matches()) {
             fault = row.fault(MovementColumns.CODE, "movements.serial-unknown");
         } else if (serial.length() != Code.LENGTH) {
             fault = row.fault(MovementColumns.CODE, "movements.code-length", serial.length(), Code.LENGTH);
@@ -73,7 +76,9 @@ enum MovementProblem {
         if (!row.text(MovementColumns.TO).isEmpty()) {
             return ADDRESSEE.in(row, MovementColumns.TO);
         }
-        return row.fault(MovementColumns.TO, row.file().has(MovementColumns.TO) ? "movements.no-addressee" : "movements.no-addressee-column")
+        return row.fault(
+                        MovementColumns.TO,
+                        row.file().has(MovementColumns.TO) ? "movements.no-addressee" : "movements.no-addressee-column")
                 .withCode(ADDRESSEE.name());
     }
 

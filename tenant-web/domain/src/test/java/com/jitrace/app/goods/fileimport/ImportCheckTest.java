@@ -202,6 +202,11 @@ class ImportCheckTest {
                     .toList();
         }
 
+        @Override
+        public boolean hasBatch(String text) {
+            return text.startsWith(ISSUED.getFirst().ref());
+        }
+
         private static int differences(String a, String b) {
             int n = 0;
             for (int i = 0; i < a.length(); i++) {

@@ -94,12 +94,28 @@ public final class WebBeans implements Extension {
             "security.SecurityFilter$Settled",
             "security.signin.SignInDelay");
 
+    /** The beans of the console's lists whose exports are imported again. An export needs no Faces. */
+    private static final List<String> OF_LISTS = List.of(
+            "console.catalogue.PhrasesForm",
+            "console.form.ListMessages",
+            "console.goods.LotsPage",
+            "console.insight.Phrases",
+            "console.insight.ProductList",
+            "console.layout.Here",
+            "console.layout.Shell",
+            "console.partner.TiersPage",
+            "console.site.SiteList",
+            "security.signin.PasskeySignIn",
+            "security.signin.SigningIn",
+            "template.LanguageList");
+
     void add(@Observes BeforeBeanDiscovery discovery) {
         Stream.of(
                         PUBLIC.stream(),
                         SERVLETS.stream(),
                         Stream.of(CaptureRoutes.class, QueryRoutes.class),
                         PACKAGE_PRIVATE.stream().map(WebBeans::load),
+                        OF_LISTS.stream().map(WebBeans::load),
                         resourcesAndProviders().stream(),
                         classesOf("rest").filter(WebBeans::hasScope))
                 .<Class<?>>flatMap(some -> some)

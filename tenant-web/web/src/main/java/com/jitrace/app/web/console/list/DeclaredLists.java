@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.Priority;
+import jakarta.el.ELResolver;
 import jakarta.el.ExpressionFactory;
 import jakarta.el.StandardELContext;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,9 +60,13 @@ class DeclaredLists {
     }
 
     ListReader reader(Element list) {
+        return reader(list, beans.getELResolver(), shell);
+    }
+
+    static ListReader reader(Element list, ELResolver namedBeans, Shell shell) {
         ExpressionFactory factory = ExpressionFactory.newInstance();
         StandardELContext context = new StandardELContext(factory);
-        context.addELResolver(beans.getELResolver());
+        context.addELResolver(namedBeans);
         Function<String, Object> evaluated = text ->
                 factory.createValueExpression(context, text, Object.class).getValue(context);
         List<ColumnValue> columns = list.select("j|column[value]").stream()

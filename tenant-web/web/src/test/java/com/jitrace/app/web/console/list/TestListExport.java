@@ -1,38 +1,65 @@
 package com.jitrace.app.web.console.list;
 
-import java.io.UncheckedIOException;
-import com.jitrace.app.testing.TestApplication;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.table.SheetFormat;
-import java.nio.file.Path;
-import com.jitrace.app.organisation.listing.ListQuery;
-import java.io.IOException;
-import com.jitrace.app.web.console.layout.Here;
-import java.nio.file.Files;
 import com.jitrace.app.insight.export.ExportingLists;
-import java.net.URI;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.testing.ApiClient;
+import jakarta.el.BeanNameELResolver;
+import jakarta.el.BeanNameResolver;
+import jakarta.enterprise.inject.spi.BeanManager;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
-import com.jitrace.app.text.Language;
 
 /** Exports a list of the console as its job does: with the columns of its facelet, from the page's own beans. */
 public final class TestListExport {
     private static final Path PAGES = Path.of("src/main/webapp");
+
+    /** Outside a server, Weld has no resolver of its own. */
+    private static final class NamedBeans extends BeanNameResolver {
+        private final BeanManager beans;
+
+        NamedBeans(BeanManager beans) {
+            this.beans = beans;
+        }
+
+        @Override
+        public boolean isNameResolved(String name) {
+            return !beans.getBeans(name).isEmpty();
+        }
+
+        @Override
+        public Object getBean(String name) {
+            return TestApplication.running()
+                    .the(beans.resolve(beans.getBeans(name)).getBeanClass());
+        }
+    }
 
     private TestListExport() {}
 
     /** Call it as a signed-in user. */
     public static byte[] of(String facelet, String id, Language language, SheetFormat format) {
         TestApplication application = TestApplication.running();
+        // the pages read the settings of the web, which get their port when the site starts
+        ApiClient.VISITOR.get("/started.txt");
         application.the(Here.class).assume(URI.create("/console/home.xhtml"));
         application.the(Shell.class).assume(language);
         try {
             Element page = Jsoup.parse(Files.readString(PAGES.resolve(facelet)), "", Parser.xmlParser());
-            ListReader reader = application
-                    .the(DeclaredLists.class)
-                    .reader(page.select("j|list#" + id).getFirst());
+            ListReader reader = DeclaredLists.reader(
+                    page.select("j|list#" + id).getFirst(),
+                    new BeanNameELResolver(new NamedBeans(application.the(BeanManager.class))),
+                    application.the(Shell.class));
             ListQuery query = new ListAddress(application.the(Here.class), "").query();
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             reader.export(

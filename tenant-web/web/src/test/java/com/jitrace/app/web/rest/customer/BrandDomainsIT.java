@@ -228,6 +228,8 @@ class BrandDomainsIT {
 
         assertThat(HostReply.get(NAME, "/v?k=q7Lx90aZk2Ow4").text())
                 .contains("Location: /01/" + OWN.gtin() + "/21/" + links.ref());
+        assertThat(HostReply.get(NAME, "/dl" + path(OWN) + "?17=380731").text())
+                .contains("Location: " + path(OWN) + "?17=380731");
         assertThat(HostReply.get(NAME, "/c/Rt5m-31cY-b8Ie").text()).contains("/21/" + codes.ref());
         assertThat(List.of("N1001", "N1002"))
                 .allSatisfy(code -> assertThat(HostReply.get(NAME, "/c/" + code).text())

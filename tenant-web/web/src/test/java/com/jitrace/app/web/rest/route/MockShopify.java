@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The Admin API of a store with a fulfilled order on its first page, and one whose lines take two pages on its second. */
 final class MockShopify {
+    private static final Body HIDDEN = Body.of("message", "This app is not approved to use the province field.")
+            .and("path", List.of("orders", "nodes", "shippingAddress", "province"));
+
     private final String sku;
     private final AtomicInteger day = new AtomicInteger();
 
@@ -40,6 +43,7 @@ final class MockShopify {
             JsonPeer.answer(
                     exchange,
                     Body.of("data", data(asked.getJsonObject("variables")))
+                            .and("errors", List.of(HIDDEN))
                             .json()
                             .toString());
         } else {
