@@ -36,7 +36,7 @@ record ShopifyAdminApi(Map<String, String> headers) {
                 headers,
                 query,
                 variables,
-                error -> error.at("path").list().stream()
+                error -> error.has("path") && error.at("path").list().stream()
                         .anyMatch(step -> step.text().equals("shippingAddress")));
     }
 }
