@@ -44,8 +44,24 @@ async function refusal(scan, detail, maybeRegistered) {
   return { state: registeredAt > scan.at - AT_COUNTER_MILLIS ? 'registered' : 'refused', detail, registeredAt };
 }
 
+/** Uploads the files of a scan, and puts their hashes into each scan that has them. Gives the scan as it is then. */
+async function uploaded({ id }) {
+  const present = async () => (await scans()).find(one => one.id === id);
+  for (const file of (await present()).files ?? []) {
+    const headers = { 'Content-Type': 'application/octet-stream' };
+    const { sha256 } = await ask('partfiles', new Blob([file.content]), { ...SESSION, headers });
+    const named = ({ files, body }) => ({
+      files: files.filter(other => other.id !== file.id),
+      body: { ...body, attributes: { ...body.attributes, [file.name]: sha256 } },
+    });
+    await changeScans(all => all.map(one => (one.files?.some(other => other.id === file.id) ? { ...one, ...named(one) } : one)));
+  }
+  return present();
+}
+
 async function submit(scan) {
   try {
+    if (scan.files?.length) scan = await uploaded(scan);
     const path = scan.body.step ? 'steps' : scan.act;
     const { submissions, findings } = await ask(`${path}?lang=${scan.language}`, scan.body, {
       ...SESSION,

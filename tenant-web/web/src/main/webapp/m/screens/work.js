@@ -1,6 +1,6 @@
 /* Receive, ship, sell, take back and record the steps of industry packs by scans. A scan is "recorded" only after its receipt. */
 import { changeScans, codeOf, scans, send, signedIn } from '../outbox.js';
-import { packFields, packValues } from '../pack-fields.js';
+import { packFields, packFiles, packValues } from '../pack-fields.js';
 import { placeForm } from '../place.js';
 import { receiverChoice } from '../receivers.js';
 import { prepare, scanner } from '../scanner.js';
@@ -172,7 +172,8 @@ async function scanning(screen, act, { account, receivers, steps }, { region, ci
       step: label && act,
       attributes: packValues(step, data),
     });
-    await changeScans(all => all.map(scan => (open(scan) ? { ...scan, state: 'kept', body: body(scan) } : scan)));
+    const files = await packFiles(step, data);
+    await changeScans(all => all.map(scan => (open(scan) ? { ...scan, state: 'kept', body: body(scan), files } : scan)));
     screen.go('#work');
   }
   screen.show(

@@ -1,10 +1,10 @@
 package com.jitrace.spi.packfile;
 
 import com.jitrace.spi.ValueType;
+import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.Locale;
-import java.math.BigDecimal;
 
 /** The values of a fact, and how they are compared. */
 public enum FactType {
@@ -41,10 +41,16 @@ public enum FactType {
         return operator.needsOrder() ? this == NUMBER || this == DAY : this != PRESENCE || !operator.needsOperand();
     }
 
+    /** Whether a fact of this type can be compared with one of the other. A text can also hold a typed country or region. */
+    public boolean comparesWith(FactType other) {
+        return this == other || (this == TEXT && (other == COUNTRY || other == REGION));
+    }
+
     /** Whether the text has the form of such a value. */
     boolean isValue(String text) {
         return switch (this) {
-            case TEXT, CHOICE -> !text.isEmpty() && FieldDefinition.ANY_TEXT.check("", text).isEmpty();
+            case TEXT, CHOICE ->
+                !text.isEmpty() && FieldDefinition.ANY_TEXT.check("", text).isEmpty();
             case NUMBER -> DECIMAL.matcher(text).matches();
             case DAY -> FieldDefinition.ANY_DAY.check("", text).isEmpty();
             case YES_NO -> text.equals("yes") || text.equals("no");

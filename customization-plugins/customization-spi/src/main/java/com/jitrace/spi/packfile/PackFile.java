@@ -1,8 +1,8 @@
 package com.jitrace.spi.packfile;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The content of a pack file (docs/customise/own-rules.md). {@link PackFileValidator} says whether it is sound.

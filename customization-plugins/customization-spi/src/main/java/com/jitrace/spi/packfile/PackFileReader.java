@@ -1,19 +1,29 @@
 package com.jitrace.spi.packfile;
 
-import java.io.StringReader;
-import java.util.stream.Stream;
-import java.util.List;
-import jakarta.json.JsonValue;
-import jakarta.json.JsonReader;
-import jakarta.json.spi.JsonProvider;
-import jakarta.json.stream.JsonParsingException;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonArray;
 import com.jitrace.spi.Finding;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonConfig;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParsingException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads the JSON of a pack file. It checks only the form; {@link PackFileValidator} checks the meaning. */
 public final class PackFileReader {
     private static final JsonProvider JSON = JsonProvider.provider();
+
+    /** Of a key that is written twice, one value would be lost unseen. */
+    private static final JsonReaderFactory READERS =
+            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     public sealed interface Result {}
 
@@ -25,8 +35,14 @@ public final class PackFileReader {
 
     public static Result read(String json) {
         JsonValue document;
-        try (JsonReader reader = JSON.createReader(new StringReader(json))) {
+        String text = json.startsWith(BYTE_ORDER_MARK) ? json.substring(1) : json;
+        try (JsonReader reader = READERS.createReader(new StringReader(text));
+                JsonParser parser = JSON.createParser(new StringReader(text))) {
             document = reader.readValue();
+            // the reader ignores what follows the first value, such as the rules after a bracket too many
+            while (parser.hasNext()) {
+                parser.next();
+            }
         } catch (JsonParsingException e) {
             return notJson(e.getLocation().getLineNumber(), e.getLocation().getColumnNumber());
         } catch (RuntimeException e) {
@@ -68,8 +84,8 @@ public final class PackFileReader {
     }
 
     private static FileKind fileKind(JsonPlace kind) {
-        kind.allowOnly("id", "label", "closed");
-        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"));
+        kind.allowOnly("id", "label", "closed", "certificate");
+        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"), kind.flag("certificate"));
     }
 
     private static StepDefinition step(JsonPlace step) {
@@ -117,7 +133,8 @@ public final class PackFileReader {
             return new Operand.OfFact(operand.get("fact").text());
         }
         return operand.value() instanceof JsonArray
-                ? new Operand.Constants(operand.elements().stream().map(JsonPlace::scalar).toList())
+                ? new Operand.Constants(
+                        operand.elements().stream().map(JsonPlace::scalar).toList())
                 : Operand.of(operand.scalar());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Problem;
@@ -35,6 +36,11 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
         };
     }
 
+    /** Whether its value is the SHA-256 of a file. */
+    public boolean isFile() {
+        return attribute.type().equals(FieldDefinition.FILE_HASH);
+    }
+
     /** The ids that the value can be; empty when it is typed. */
     public List<String> choices() {
         return AttributeValues.choices(attribute);
@@ -66,6 +72,9 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
 
     /** The same, after the field's label. */
     public Translated fault(Problem problem) {
+        if (isFile()) {
+            return Translated.of("packs.file-missing", Translated.by(language -> label(language.locale())));
+        }
         return Translated.by(language -> label(language.locale()) + ": " + advice(problem, language.locale()));
     }
 

@@ -1,6 +1,8 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.organisation.importing.FileLayoutRepository;
+import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -60,6 +62,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
     static final List<String> NAMES = Stream.of(
                     LISTED,
                     Campaign.EXPORTED_TABLES,
+                    RuleSetRepository.EXPORTED_TABLES,
                     UnsealingRepository.EXPORTED_TABLES,
                     UnsealingCheckRepository.EXPORTED_TABLES,
                     FirstLabel.EXPORTED_TABLES,
@@ -80,6 +83,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     PassportPermit.EXPORTED_TABLES,
                     TransportRows.EXPORTED_TABLES,
                     FileLayoutRepository.EXPORTED_TABLES,
+                    Attachment.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
@@ -225,7 +226,8 @@ public final class Wording {
     /** Each text of a verdict can use {4}: the sentence that says what to compare, by what the page shows. */
     private Object[] values() {
         Optional<ProductData> product = verdict.productAsReleased();
-        boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent();
+        boolean photo = product.filter(sheet -> !sheet.pictures().isEmpty()).isPresent()
+                || verdict.packs().facts().stream().anyMatch(PageFact::isPictureOfItem);
         boolean signs =
                 product.filter(sheet -> !sheet.words(text).signs().isEmpty()).isPresent();
         Object[] values = Arrays.copyOf(ownValues(), COMPARISON_PLACE + 1);

@@ -1,5 +1,9 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.text.PhraseBook;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.extension.EnabledPacks;
@@ -55,6 +59,16 @@ public class ItemContexts {
 
     public BrandPacks packs(Session session) {
         return packs.of(session);
+    }
+
+    /** The own rules that judge this step. */
+    public OwnRules ownRules(Session session, ItemEvent step) {
+        return packs.ownAt(session, step.leafIndex());
+    }
+
+    /** The countries in a party's authorisations. */
+    public Set<String> markets(Session session, String party, Instant at) {
+        return party.isEmpty() ? Set.of() : facts.markets(session, party, at.toEpochMilli());
     }
 
     /** @param spans ascending and disjoint */
@@ -144,7 +158,7 @@ public class ItemContexts {
 
     private Optional<OfBatch> batch(Session session, ContextQuery query, String ref, Run.Span all) {
         BrandPacks brand = packs.of(session);
-        return brand.enabled().isEmpty()
+        return brand.enabled().isEmpty() && query.own().isEmpty()
                 ? Optional.empty()
                 : facts.product(session, ref)
                         .map(product -> new OfBatch(
@@ -155,7 +169,7 @@ public class ItemContexts {
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
     private List<EnabledPack> concerned(
             Session session, ContextQuery query, BrandPacks brand, ContextFacts.Described product) {
-        return brand.enabled().stream()
+        return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
                         || (query.purpose() == ContextQuery.Purpose.RULES
                                 && !passport(session, one, product.product().id(), Optional.empty())
@@ -169,6 +183,7 @@ public class ItemContexts {
         private final String ref;
         private final ContextFacts.Described described;
         private final List<EnabledPack> enabled;
+        private final FileFacts.OfItems files;
         private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
 
         OfBatch(
@@ -183,6 +198,7 @@ public class ItemContexts {
             this.ref = ref;
             this.described = described;
             this.enabled = enabled;
+            this.files = query.own().map(own -> facts.files(session, own, ref, all)).orElse(FileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
                         one.pack().id(), source.individual(session, one.pack().id(), ref, all.first(), all.last())));
@@ -191,7 +207,8 @@ public class ItemContexts {
 
         /** Where items with the same journey differ. */
         Set<Integer> cuts() {
-            return Stream.concat(
+            return Stream.of(
+files.cuts().stream(),
                             ownPassports.values().stream()
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
@@ -200,6 +217,7 @@ public class ItemContexts {
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
                                     .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
+.flatMap(indices -> indices)
                     .collect(Collectors.toSet());
         }
 
@@ -215,7 +233,7 @@ public class ItemContexts {
             List<ItemGroup> groups = new ArrayList<>();
             for (SharedJourney journey : journeys) {
                 List<PackItem> items = enabled.stream()
-                        .map(pack -> new PackItem(pack, context(pack, journey, steps)))
+                        .map(pack -> new PackItem(pack, context(pack, journey, steps), circumstances(pack, journey.run()), PhraseBook.EMPTY))
                         .toList();
                 Run run = journey.run();
                 if (!groups.isEmpty()
@@ -229,12 +247,26 @@ public class ItemContexts {
             return groups;
         }
 
+        /** Only the brand's own rules declare kinds of files. */
+        private Circumstances circumstances(EnabledPack pack, Run run) {
+            return pack.own().filter(own -> own.uses(Fact.Scope.FILE)).isEmpty()
+                    ? Circumstances.NONE
+                    : new Circumstances(
+                            Circumstances.Checkpoint.NONE,
+                            Set.of(),
+                            files.kinds(run.first(), storedLot(run.state()).map(ProductionLot::id).orElse("")));
+        }
+
+        private Optional<ProductionLot> storedLot(ItemState state) {
+            return query.releaseLot().isEmpty()
+                    ? facts.lot(session, state.lot())
+                    : facts.lot(session, described.product().id(), query.releaseLot());
+        }
+
         private ItemContext context(EnabledPack pack, SharedJourney journey, PastSteps steps) {
             Product product = described.product();
             ItemState state = journey.run().state();
-            Optional<ProductionLot> lot = query.releaseLot().isEmpty()
-                    ? facts.lot(session, state.lot())
-                    : facts.lot(session, product.id(), query.releaseLot());
+            Optional<ProductionLot> lot = storedLot(state);
             Map<String, String> passport = passport(session, pack, product.id(), lot.map(ProductionLot::id));
             passport.putAll(ownPassports
                     .getOrDefault(pack.pack().id(), Map.of())

@@ -43,13 +43,13 @@ public class ImportingMovements {
 
     /** @param zone of the times that name none */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone) {
-        return read(act, bytes, zone, NamedChoices.NONE);
+        return read(MovementImporter.options(act, zone), bytes, NamedChoices.NONE);
     }
 
-    public ImportOutcome read(String act, byte[] bytes, ZoneId zone, NamedChoices choices) {
+    public ImportOutcome read(ImportOptions options, byte[] bytes, NamedChoices choices) {
         try {
             return files.look(
-                    files.upload(MovementImporter.KIND, bytes, MovementImporter.options(act, zone), choices),
+                    files.upload(MovementImporter.KIND, bytes, options, choices),
                     FileCheck.Window.NONE);
         } catch (UnreadableTable e) {
             return new ImportOutcome.Refused(

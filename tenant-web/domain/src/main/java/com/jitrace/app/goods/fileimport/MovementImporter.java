@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
@@ -54,7 +55,7 @@ public class MovementImporter implements Importer {
     private final AddresseeNames partners;
     private final RecordingMovements movements;
     private final Lots lots;
-    private final InstalledPacks packs;
+    private final OfferingSteps packs;
 
     @Inject
     MovementImporter(
@@ -63,7 +64,7 @@ public class MovementImporter implements Importer {
             AddresseeNames partners,
             RecordingMovements movements,
             Lots lots,
-            InstalledPacks packs) {
+            OfferingSteps packs) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
@@ -142,7 +143,7 @@ public class MovementImporter implements Importer {
     public List<FileField> fields(Table table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
-                        ValueColumns.of(table.header(), packs.all(), act(options)).stream())
+                        ValueColumns.of(table.header(), packs.packsForFiles(), act(options)).stream())
                 .toList();
     }
 
@@ -154,7 +155,11 @@ public class MovementImporter implements Importer {
     @Override
     public Writer check(FileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
-        List<Step> read = new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps();
+        List<Step> read = ValueColumns.withFiles(
+                new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps(),
+                check,
+                packs.packsForFiles(),
+                FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)));
         StatedLots stated = new StatedLots(unitOfWork, lots);
         for (Step step : read) {
             if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ValueKind;
 import java.util.stream.Stream;
 import java.util.Set;
@@ -52,6 +53,16 @@ final class MarkCheck {
                             .withValue(cell(row, column))
                             .inLine(row.line()));
                 }));
+        noteLargerQuantity();
+    }
+
+    /** It is no fault: a case holds many, and not all goods of a delivery need have codes. */
+    private void noteLargerQuantity() {
+        IntStream.range(0, file.table().header().size())
+                .filter(column -> Header.QUANTITY.or(Header.MOVED_QUANTITY).test(name(column)))
+                .forEach(column -> marked(column, Set.of(RowMark.MANY))
+                        .findFirst()
+                        .ifPresent(row -> check.noteOnce(Sentence.of("table.quantity-larger", row.line(), cell(row, column)))));
     }
 
     void ofOtherRows() {
@@ -109,6 +120,10 @@ final class MarkCheck {
         if (file.choices().has(column, ColumnChoices.Answer.LEFT_OUT_BEFORE)) {
             asked.remove(RowMark.UNKNOWN_STATUS);
         }
+        return marked(column, asked);
+    }
+
+    private Stream<FieldRow> marked(int column, Set<RowMark> asked) {
         MarkedCells cells = new MarkedCells(file.table(), column, asked, today);
         return cells.isPossible()
                 ? file.rows().filter(row -> row.isWhole() && cells.test(Table.cell(row.cells(), column)))

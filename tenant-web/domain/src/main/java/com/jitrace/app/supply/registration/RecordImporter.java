@@ -3,6 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.Commissioning;
@@ -161,7 +162,7 @@ public class RecordImporter implements Importer {
                         file,
                         assignment,
                         codes,
-                        commissioning.locate(unitOfWork.user().organisation(), codes.values()))
+                        commissioning.locate(unitOfWork.user().organisation(), codes.values()), FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
         List<CheckingFile.Good> meant =

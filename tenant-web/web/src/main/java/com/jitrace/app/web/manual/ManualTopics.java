@@ -41,6 +41,7 @@ public final class ManualTopics {
             case "units" -> "guide/brand.md#release-pack-and-ship";
             case "partners", "brands" -> "trace/trade.md#partnerships";
             case "sites", "sell" -> "trace/trade.md#sites";
+            case "attachments" -> "customise/files.md";
             case "lots" -> "trace/trade.md#lots";
             case "zone" -> "trace/trade.md#days-and-time-zones";
             case "pack" -> "trace/packing.md";
@@ -55,6 +56,7 @@ public final class ManualTopics {
             case "captures" -> "integrate/epcis.md";
             case "connections" -> "integrate/webhooks.md";
             case "routes", "route", "orders" -> "integrate/connectors.md";
+            case "rules" -> "customise/own-rules.md";
             case "packs", "findings", "steps", "platform" -> "customise/industry-packs.md";
             case "restore" -> "operate/backup.md#what-a-brand-has-to-do";
             case "mail" -> "operate/mail.md#who-gets-what";

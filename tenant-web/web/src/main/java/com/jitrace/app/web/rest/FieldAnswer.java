@@ -17,7 +17,8 @@ public record FieldAnswer(
         boolean required,
         Optional<String> unit,
         Optional<String> help,
-        List<FieldChoice> choices) {
+        List<FieldChoice> choices,
+        @Schema(description = "Present if its value is the SHA-256 from POST /partfiles") Optional<Boolean> file) {
     public record FieldChoice(String value, String label) {}
 
     public static List<FieldAnswer> of(List<PackField> fields, Language language) {
@@ -34,6 +35,6 @@ public record FieldAnswer(
                 field.help(language),
                 field.choices().stream()
                         .map(choice -> new FieldChoice(choice, field.format(choice, language)))
-                        .toList());
+                        .toList(), Optional.of(field.isFile()).filter(isFile -> isFile));
     }
 }

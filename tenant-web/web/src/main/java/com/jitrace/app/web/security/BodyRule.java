@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security;
 
+import java.util.Set;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
@@ -18,6 +19,10 @@ final class BodyRule implements Rule {
     static final long MEDIA_FORM_BYTES_MAX = 51L << 20;
 
     static final long DEFAULT_BYTES_MAX = 64L << 10;
+
+    /** These pages take a video or a ZIP file. */
+    private static final Set<String> WITH_LARGE_FILES =
+            Set.of("/console/product.xhtml", "/console/attachments.xhtml", "/console/import.xhtml", "/console/partrecords.xhtml");
 
     private final RestOperations operations;
 
@@ -55,7 +60,7 @@ final class BodyRule implements Rule {
             return EpcisPaths.bodyBytesMax(path);
         }
         boolean upload = asked.contentType().startsWith("multipart/");
-        if (upload && path.equals("/console/product.xhtml")) {
+        if (upload && WITH_LARGE_FILES.contains(path)) {
             return MEDIA_FORM_BYTES_MAX;
         }
         if (upload && (path.startsWith("/console/") || path.startsWith("/report/"))) {

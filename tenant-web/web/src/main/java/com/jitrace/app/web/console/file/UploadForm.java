@@ -1,5 +1,8 @@
 package com.jitrace.app.web.console.file;
 
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
+import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
@@ -40,6 +43,7 @@ public class UploadForm {
     private static final String QUANTITY_FIELD = "quantity-";
 
     private @Nullable SentFile file;
+    private @Nullable SentFile archive;
     private @Nullable PlaceForm place;
     private String act = "sell";
     private String zone = "";
@@ -48,9 +52,11 @@ public class UploadForm {
     private final PlaceField placeField;
     private final UnitOfWork unitOfWork;
     private final Shell shell;
+    private final ArchiveService archiveService;
 
     @Inject
-    UploadForm(ImportingFiles importing, PlaceField placeField, UnitOfWork unitOfWork, Shell shell) {
+    UploadForm(ImportingFiles importing, PlaceField placeField, UnitOfWork unitOfWork, Shell shell, ArchiveService archiveService) {
+        this.archiveService = archiveService;
         this.importing = importing;
         this.placeField = placeField;
         this.unitOfWork = unitOfWork;
@@ -83,6 +89,10 @@ public class UploadForm {
         return upload(
                 PassportImporter.KIND,
                 PassportImporter.options(pack, subject, shell.text().language()));
+    }
+
+    public @Nullable String checkAttachments(String party, String fileKind) throws IOException {
+        return upload(AttachmentImporter.KIND, AttachmentImporter.options(party, fileKind));
     }
 
     public @Nullable String checkVouchers() throws IOException {
@@ -121,8 +131,18 @@ public class UploadForm {
         if (file == null) {
             return shell.refuseAt("file", shell.say("products.no-file"));
         }
+        byte[] sheet;
         try (InputStream in = file.getInputStream()) {
-            return stage(kind, in.readNBytes(TableKind.BYTES_MAX + 1), options);
+            sheet = in.readNBytes(TableKind.BYTES_MAX + 1);
+        }
+        if (archive == null) {
+            return stage(kind, sheet, options);
+        }
+        try (InputStream in = archive.getInputStream()) {
+            return switch (archiveService.upload(in)) {
+                case ArchiveService.Stored stored -> stage(kind, sheet, options.with(FileArchive.OPTION, stored.id()));
+                case ArchiveService.Refused refused -> shell.refuseAt("archive", refused.why().in(shell.text()));
+            };
         }
     }
 
@@ -158,6 +178,14 @@ public class UploadForm {
 
     public void setFile(@Nullable SentFile file) {
         this.file = file;
+    }
+
+    public @Nullable SentFile getArchive() {
+        return archive;
+    }
+
+    public void setArchive(@Nullable SentFile archive) {
+        this.archive = archive;
     }
 
     public String getAct() {

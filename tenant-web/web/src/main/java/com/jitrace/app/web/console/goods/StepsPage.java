@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
+import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.RecordStep;
@@ -68,6 +69,10 @@ public class StepsPage {
 
     public List<OfferingSteps.OfferedStep> businessSteps() {
         return offered().filter(step -> step.label().isPresent()).toList();
+    }
+
+    public boolean hasFileFields() {
+        return offered().flatMap(step -> step.fields().stream()).anyMatch(PackField::isFile);
     }
 
     /** The one that the address names, or else the first; null without any. */

@@ -34,6 +34,7 @@ final class Menu {
             "domain",
             "legal",
             "packs",
+            "rules",
             "thresholds",
             "gates",
             "connections",
@@ -48,6 +49,7 @@ final class Menu {
     /** A brand's people get these tabs with the first use of their feature. */
     private static final Map<String, Feature> AFTER_FIRST_USE = Map.ofEntries(
             Map.entry("lots", Feature.LOTS),
+            Map.entry("attachments", Feature.ATTACHMENTS),
             Map.entry("passports", Feature.PASSPORTS),
             Map.entry("aftersales", Feature.AFTER_SALES),
             Map.entry("service", Feature.SERVICE_BOOK),
@@ -66,6 +68,7 @@ final class Menu {
             Map.entry("disputes", Feature.DISPUTES),
             Map.entry("quality", Feature.QUALITY_NOTICES),
             Map.entry("packs", Feature.PACKS),
+            Map.entry("rules", Feature.PACKS),
             Map.entry("thresholds", Feature.THRESHOLDS),
             Map.entry("routes", Feature.ROUTES));
 
@@ -131,6 +134,7 @@ final class Menu {
                                 "box",
                                 "products",
                                 "lots",
+                                "attachments",
                                 "passports",
                                 "aftersales",
                                 "service",
@@ -187,7 +191,7 @@ final class Menu {
             case SUPPLIER ->
                 List.of(
                         TODAY,
-                        new Section("parts", "part", "supplies", "partrecords", "assemble", "trace", "brands"),
+                        new Section("parts", "part", "supplies", "partrecords", "attachments", "assemble", "trace", "brands"),
                         new Section(
                                 "deliveries", "truck", "deliveries", "despatches", "transports", "sites", "printing"),
                         new Section("notices", "bell", "quality", "questions"));

@@ -1,5 +1,10 @@
 package com.jitrace.app.web.rest.gate;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
@@ -65,6 +70,9 @@ public record GateScanAnswer(
         @Schema(description = "The person's name") Optional<String> by,
         Optional<List<GateDeviation>> deviations,
 
+        @Schema(description = "Why a rule stops it, or the warnings and notes of rules about an accepted one")
+        Optional<List<String>> ruleTexts,
+
         @Schema(description = "How many parts of the unit must still be measured")
         Optional<Long> toMeasure,
 
@@ -89,7 +97,14 @@ public record GateScanAnswer(
             String maker,
             String serial,
             String lot,
-            @Schema(description = "Like length 10.2 mm") List<String> values) {}
+            @Schema(description = "Like length 10.2 mm") List<String> values,
+            @Schema(description = "Those that are here for the part, its lot or its heat") List<GatePartFile> files) {}
+
+    public record GatePartFile(@Schema(description = "Its kind in words, by the languages en and zh-CN") Map<String, String> label, String sha256) {
+        static GatePartFile of(AttachmentReader.ItemFile file) {
+            return new GatePartFile(Language.CONSOLE.stream().collect(Collectors.toMap(Language::tag, file.kind()::in)), file.file());
+        }
+    }
 
     public record WantedMeasurement(
             String name,
@@ -112,7 +127,7 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord) {
+    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
@@ -120,7 +135,7 @@ public record GateScanAnswer(
                 scan.decision().name(),
                 decided.product(),
                 onRecord.map(
-                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values())),
+                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values(), one.files().stream().map(GatePartFile::of).toList())),
                 Optional.empty(),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),
@@ -136,6 +151,7 @@ public record GateScanAnswer(
                 Optional.of(scan.decidedAt()),
                 Optional.of(scan.decidedByName()),
                 Optional.of(GateDeviation.of(decided.findings())),
+                Answers.unlessEmpty(decided.ruleTexts().stream().map(text -> text.in(language)).toList()),
                 Optional.of(decided.toMeasure()),
                 Optional.of(scan.reasons().contains(Reason.MISTYPED) && LabelText.suggestsOtherKeyboard(scan.seen())),
                 Optional.of(decided.again()),
@@ -154,6 +170,7 @@ public record GateScanAnswer(
                 Optional.of(asked.specification().characteristics().stream()
                         .map(WantedMeasurement::of)
                         .toList()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -25,9 +25,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Drawings and certificates of parts. */
+/** Drawings and certificates of parts, and the files of attachments and steps. */
 @Path("partfiles")
-@Produces({"application/json", "application/pdf"})
+@Produces({"application/json", "application/pdf", "image/jpeg"})
 @RequestScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
 public class PartFilesResource {
@@ -37,12 +37,13 @@ public class PartFilesResource {
     @POST
     @Consumes(MediaType.WILDCARD)
     @NeedsScope(Scope.CAPTURE)
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "uploadPartFile",
-            summary = "Upload a drawing or certificate",
+            summary = "Upload a document or picture",
             description =
-                    "The body is a PDF document of up to 10 MB. The answer has the SHA-256 by which a specification or a record refers to it.")
+                    "A PDF of up to 10 MB or a picture, which is redrawn. Specifications, records, attachments and steps name the SHA-256 of the answer.")
     @APIResponseSchema(value = MediaResource.StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
         return MediaResource.answer(files.take(upload));
@@ -50,12 +51,12 @@ public class PartFilesResource {
 
     @GET
     @Path("{sha256}")
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(
             operationId = "getPartFile",
-            summary = "Download a file of a part",
-            description = "A file of this organisation's parts, whether uploaded or received with a shipment.")
-    @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
+            summary = "Download a document or picture",
+            description = "A file of this organisation's parts, attachments or steps, whether uploaded or received.")
+    @APIResponse(responseCode = "200", description = "The file", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
     public Response find(@PathParam("sha256") String hash) {
         return answer(files.find(hash).orElseThrow(Requests::notFound));
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.web.rest.ColumnParameters;
 import jakarta.ws.rs.BeanParam;
+import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -187,9 +188,9 @@ public class PartRecordsResource {
             responseCode = "201",
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
-    public Response read(@BeanParam ColumnParameters columns, byte[] file) {
+    public Response read(@BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
         try {
-            String id = importing.upload(RecordImporter.KIND, file, ImportOptions.NONE, columns.choices());
+            String id = importing.upload(RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
                     importing.look(id, FileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));

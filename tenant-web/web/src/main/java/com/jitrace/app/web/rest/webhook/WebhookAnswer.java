@@ -1,19 +1,26 @@
 package com.jitrace.app.web.rest.webhook;
 
+import com.jitrace.app.exchange.webhook.ChatFormat;
+import com.jitrace.app.exchange.webhook.ChatSettings;
 import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
+import com.jitrace.app.organisation.notification.NotificationTopic;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "An address that gets signed messages; times are milliseconds since 1970, or 0")
 public record WebhookAnswer(
         String id,
 
-        @Schema(description = "EVENTS, or SUBSCRIPTION for one of EPCIS")
+        @Schema(description = "EVENTS, SUBSCRIPTION for one of EPCIS, or NOTIFICATIONS for a chat")
         String source,
 
         String label,
+
+        @Schema(description = "Of a chat, only its beginning")
         String url,
+
         List<String> types,
 
         @Schema(description = "ON, or why it is off: OFF, GONE, FAILED, ACCESS_ENDED")
@@ -22,7 +29,10 @@ public record WebhookAnswer(
         long deliveredAt,
         long failingSince,
         long pending,
-        @Schema(description = "Messages that were given up") long failed) {
+        @Schema(description = "Messages that were given up") long failed,
+        @Schema(description = "Of a chat") Optional<ChatFormat> format,
+        Optional<List<NotificationTopic>> topics,
+        Optional<String> language) {
     static WebhookAnswer of(ListingWebhooks.Listed listed) {
         Webhook webhook = listed.webhook();
         return new WebhookAnswer(
@@ -35,6 +45,9 @@ public record WebhookAnswer(
                 webhook.deliveredAt(),
                 webhook.failingSince(),
                 listed.pending(),
-                listed.failed());
+                listed.failed(),
+                webhook.chat().map(ChatSettings::format),
+                webhook.chat().map(ChatSettings::topics),
+                webhook.chat().map(chat -> chat.language().tag()));
     }
 }

@@ -136,6 +136,7 @@ class FileValuesIT {
         assertThat(faults("ship&ignore=%E6%89%B9%E5%8F%B7", file)).doesNotContain("6 OTHER_LOT");
         ADMIN.record("imports/" + ADMIN.csv("imports?act=ship", file).object().getString("id") + "/commits", Body.of("leaveOut", true));
         assertThat(IntStream.range(0, 6).filter(item -> tea.acts(item).contains("ship"))).containsExactly(0);
+        assertThat(ADMIN.csv("imports?act=ship", "code,to,qty", tea.code(1) + ",C071,5").text()).contains("table.quantity-larger");
         assertThat(ADMIN.csv("imports?act=ship", "code", tea.code(1)).text()).contains("no column for the receiver");
     }
 

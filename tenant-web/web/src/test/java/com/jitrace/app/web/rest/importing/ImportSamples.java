@@ -1,5 +1,9 @@
 package com.jitrace.app.web.rest.importing;
 
+import com.jitrace.app.web.testing.SampleFiles;
+import java.util.Map;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
 import java.time.ZoneOffset;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
@@ -63,6 +67,13 @@ final class ImportSamples {
                     case WasteImporter.KIND -> waste(issued());
                     case PassportImporter.KIND -> passports();
                     case RecordImporter.KIND -> records(BRAND.newPartner("Turner"));
+                    case AttachmentImporter.KIND ->
+                        ofItems(
+                                issued(),
+                                AttachmentImporter.options("", "report")
+                                        .with(FileArchive.OPTION, SampleFiles.archive(BRAND.admin, Map.of("a.pdf", SampleFiles.document("a")))),
+                                "file",
+                                "a.pdf");
                     default -> null;
                 });
     }

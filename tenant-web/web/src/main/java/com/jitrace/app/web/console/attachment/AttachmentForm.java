@@ -1,0 +1,85 @@
+package com.jitrace.app.web.console.attachment;
+
+import java.util.stream.Stream;
+import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.goods.selection.Selection;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import com.jitrace.app.supply.attachment.AttachmentRequest;
+
+/** What is typed beside a file. */
+public final class AttachmentForm {
+    private String kind = "";
+    private String codes = "";
+    private String lot = "";
+    private String gtin = "";
+    private String heat = "";
+    private String supplier = "";
+    private @Nullable SentFile file;
+
+    boolean namesOneSubject() {
+        return Stream.of(codes, lot, heat).filter(text -> !text.isEmpty()).count() == 1;
+    }
+
+    AttachmentRequest request(String hash, String name) {
+        return new AttachmentRequest(
+                0, kind, hash, name, codes.isEmpty() ? List.of() : Selection.Codes.of(codes).typed(), gtin, lot, heat, heat.isEmpty() ? "" : supplier);
+    }
+
+    public String getKind() {
+        return kind;
+    }
+
+    public void setKind(@Nullable String kind) {
+        this.kind = Objects.requireNonNullElse(kind, "").strip();
+    }
+
+    public String getCodes() {
+        return codes;
+    }
+
+    public void setCodes(@Nullable String codes) {
+        this.codes = Objects.requireNonNullElse(codes, "").strip();
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = Objects.requireNonNullElse(lot, "").strip();
+    }
+
+    public String getGtin() {
+        return gtin;
+    }
+
+    public void setGtin(@Nullable String gtin) {
+        this.gtin = Objects.requireNonNullElse(gtin, "").strip();
+    }
+
+    public String getHeat() {
+        return heat;
+    }
+
+    public void setHeat(@Nullable String heat) {
+        this.heat = Objects.requireNonNullElse(heat, "").strip();
+    }
+
+    public String getSupplier() {
+        return supplier;
+    }
+
+    public void setSupplier(@Nullable String supplier) {
+        this.supplier = Objects.requireNonNullElse(supplier, "").strip();
+    }
+
+    public @Nullable SentFile getFile() {
+        return file;
+    }
+
+    public void setFile(@Nullable SentFile file) {
+        this.file = file;
+    }
+}

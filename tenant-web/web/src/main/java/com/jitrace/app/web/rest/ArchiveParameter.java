@@ -1,0 +1,18 @@
+package com.jitrace.app.web.rest;
+
+import org.jspecify.annotations.Nullable;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.goods.media.FileArchive;
+import jakarta.ws.rs.QueryParam;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** The parameter by which a sheet gets the ZIP file whose files its cells name. */
+public class ArchiveParameter {
+    @QueryParam("archive")
+    @Parameter(description = "The id from POST /archives, if cells name files")
+    private @Nullable String id;
+
+    public ImportOptions in(ImportOptions options) {
+        return id == null ? options : options.with(FileArchive.OPTION, id);
+    }
+}
