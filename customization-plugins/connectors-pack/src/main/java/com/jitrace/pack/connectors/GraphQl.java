@@ -23,7 +23,10 @@ final class GraphQl {
             Predicate<JsonPart> harmless) {
         return Conversation.call(path, headers, JsonPart.write(Map.of("query", query, "variables", variables)))
                 .map(JsonPart::parse)
-                .map(answer -> answer.at("errors").at(0).has("path") && answer.at("errors").list().stream().allMatch(harmless) ? answer : withoutErrors(answer, "errors"))
+                .map(answer -> answer.at("errors").at(0).has("path")
+                                && answer.at("errors").list().stream().allMatch(harmless)
+                        ? answer
+                        : withoutErrors(answer, "errors"))
                 .map(answer -> answer.required("data"));
     }
 

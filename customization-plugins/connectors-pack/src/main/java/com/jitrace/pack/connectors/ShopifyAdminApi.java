@@ -36,7 +36,8 @@ record ShopifyAdminApi(Map<String, String> headers) {
                 headers,
                 query,
                 variables,
-                error -> error.has("path") && error.at("path").list().stream()
-                        .anyMatch(step -> step.text().equals("shippingAddress")));
+                error -> error.has("path")
+                        && error.at("path").list().stream()
+                                .anyMatch(step -> step.text().equals("shippingAddress")));
     }
 }

@@ -30,7 +30,9 @@ public final class MarketLanguages {
     public static List<Language> of(String country) {
         ULocale likely = ULocale.addLikelySubtags(new ULocale("und_" + country));
         String main = likely.getLanguage().equals("zh") ? "zh-" + likely.getScript() : likely.getLanguage();
-        return Stream.concat(Stream.of(WRITTEN.getOrDefault(country, main)), FURTHER.getOrDefault(country, List.of()).stream())
+        return Stream.concat(
+                        Stream.of(WRITTEN.getOrDefault(country, main)),
+                        FURTHER.getOrDefault(country, List.of()).stream())
                 .flatMap(tag -> Language.ofTag(tag).stream())
                 .toList();
     }

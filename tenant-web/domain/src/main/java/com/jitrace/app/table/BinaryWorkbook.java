@@ -1,16 +1,17 @@
 package com.jitrace.app.table;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.BitSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.hssf.record.BOFRecord;
 import org.apache.poi.hssf.record.BoolErrRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
@@ -29,13 +30,12 @@ import org.apache.poi.hssf.record.RecordFactoryInputStream;
 import org.apache.poi.hssf.record.RowRecord;
 import org.apache.poi.hssf.record.SSTRecord;
 import org.apache.poi.hssf.record.StringRecord;
-import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.poifs.filesystem.FileMagic;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.FormulaError;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
-import java.io.ByteArrayInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the visible sheets of a workbook of Excel 97 to 2003 (XLS) from Apache POI, record by record. It is read twice, because a sheet names its
@@ -136,7 +136,10 @@ final class BinaryWorkbook {
                         .filter(area -> area.getLastRow() > area.getFirstRow())
                         .forEach(area -> layout.merged()
                                 .add(new CellRangeAddress(
-                                        area.getFirstRow(), area.getLastRow(), area.getFirstColumn(), area.getLastColumn())));
+                                        area.getFirstRow(),
+                                        area.getLastRow(),
+                                        area.getFirstColumn(),
+                                        area.getLastColumn())));
             }
             if (layout.merged().size() > MERGED_RANGES_MAX) {
                 throw new IOException("a sheet has more than " + MERGED_RANGES_MAX + " merged ranges");
@@ -221,7 +224,9 @@ final class BinaryWorkbook {
             case LabelRecord text -> text.getValue();
             case NumberRecord number -> shown(number.getValue(), cell);
             case BoolErrRecord value ->
-                value.isBoolean() ? truth(value.getBooleanValue()) : FormulaError.forInt(value.getErrorValue()).getString();
+                value.isBoolean()
+                        ? truth(value.getBooleanValue())
+                        : FormulaError.forInt(value.getErrorValue()).getString();
             case FormulaRecord formula -> result(formula);
             default -> "";
         };
@@ -230,7 +235,10 @@ final class BinaryWorkbook {
     /** Programs that cannot compute formulas ask for that, and store 0 or nothing. */
     private String result(FormulaRecord formula) {
         return switch (formula.getCachedResultType()) {
-            case NUMERIC -> formula.getValue() == 0 && formula.isCalcOnLoad() ? Table.NOT_COMPUTED : shown(formula.getValue(), formula);
+            case NUMERIC ->
+                formula.getValue() == 0 && formula.isCalcOnLoad()
+                        ? Table.NOT_COMPUTED
+                        : shown(formula.getValue(), formula);
             case BOOLEAN -> truth(formula.getCachedBooleanValue());
             case ERROR -> FormulaError.forInt(formula.getCachedErrorValue()).getString();
             default -> "";

@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
-import java.math.MathContext;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -66,8 +66,11 @@ public final class CellFormat {
         if (Math.abs(exponent) > EXPONENT_MAX) {
             throw new IllegalArgumentException("a number with the exponent " + exponent);
         }
-        BigDecimal number = stored.signum() == 0 ? BigDecimal.ZERO : stored.round(SHOWN).stripTrailingZeros();
-        return exponent >= IdentifierDoubts.KEPT_DIGITS ? number.toString() : show(number, from1904 ? DAYS_FROM_1900_TO_1904 : 0);
+        BigDecimal number =
+                stored.signum() == 0 ? BigDecimal.ZERO : stored.round(SHOWN).stripTrailingZeros();
+        return exponent >= IdentifierDoubts.KEPT_DIGITS
+                ? number.toString()
+                : show(number, from1904 ? DAYS_FROM_1900_TO_1904 : 0);
     }
 
     /** @param daysLater by how many days the workbook's calendar begins later than the usual one */

@@ -1,16 +1,16 @@
 package com.jitrace.app.table;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a person or program decided about a file's columns, which are counted from 0. The other columns are recognised by their headers.

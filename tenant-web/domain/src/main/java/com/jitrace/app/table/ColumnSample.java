@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The first cells of a column that have a value, by which columns are compared. */
@@ -49,7 +49,8 @@ public record ColumnSample(List<String> cells) {
     public boolean looksLikeIdentifiers() {
         return tellsRowsApart()
                 && cells.stream()
-                        .allMatch(cell -> cell.length() >= IDENTIFIER_CHARACTERS_MIN && ONE_WORD.matcher(cell).matches())
+                        .allMatch(cell -> cell.length() >= IDENTIFIER_CHARACTERS_MIN
+                                && ONE_WORD.matcher(cell).matches())
                 && cells.stream().anyMatch(cell -> cell.chars().anyMatch(Character::isDigit));
     }
 }

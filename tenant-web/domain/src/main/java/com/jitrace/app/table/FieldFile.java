@@ -1,11 +1,10 @@
 package com.jitrace.app.table;
 
-import java.util.function.UnaryOperator;
-import java.util.HashMap;
-import java.util.BitSet;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -112,7 +112,8 @@ public final class FieldFile {
                 && called.size() > 1
                 && ColumnSample.of(table, called.getFirst()).isRepeated();
         return called.stream()
-                .filter(column -> firstIsNoCode && ColumnSample.of(table, column).tellsRowsApart())
+                .filter(column ->
+                        firstIsNoCode && ColumnSample.of(table, column).tellsRowsApart())
                 .findFirst()
                 .or(() -> called.stream().findFirst());
     }
@@ -120,7 +121,8 @@ public final class FieldFile {
     /** A title like "Number" is also what files call the count of their rows. */
     private Optional<Integer> findByTitle(FileField field) {
         return undecided(field::isTitled)
-                .filter(column -> field.isRequired() || !ColumnSample.of(table, column).isCounter())
+                .filter(column ->
+                        field.isRequired() || !ColumnSample.of(table, column).isCounter())
                 .findFirst();
     }
 
@@ -231,7 +233,8 @@ public final class FieldFile {
 
     public Stream<FieldRow> rows() {
         return IntStream.rangeClosed(1, table.rows().size())
-.filter(number -> !skippedLines.get(table.line(number))).mapToObj(this::row);
+                .filter(number -> !skippedLines.get(table.line(number)))
+                .mapToObj(this::row);
     }
 
     /** The first below the header is 1. */

@@ -1,13 +1,13 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.Translated;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashSet;
+import java.util.stream.Stream;
 
 /**
  * A meaning that a column of one kind of file can have.

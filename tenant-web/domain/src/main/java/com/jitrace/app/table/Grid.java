@@ -1,17 +1,15 @@
 package com.jitrace.app.table;
 
-import java.util.stream.Collectors;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the rows of a sheet that have a value, and finds the table among them. */
@@ -218,15 +216,17 @@ final class Grid {
         rows.subList(kept, rows.size()).clear();
         lines.subList(kept, lines.size()).clear();
         if (!dropped.isEmpty()) {
-            note(dropped.size() == 1 && onlyTotals
-                    ? Sentence.of("table.total", dropped.getFirst())
-                    : Sentence.of(
-                            "table.report-rows",
-                            dropped.size(),
-                            dropped.stream()
-                                    .limit(LINES_NAMED_MAX)
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", ", "", dropped.size() > LINES_NAMED_MAX ? ", …" : ""))));
+            note(
+                    dropped.size() == 1 && onlyTotals
+                            ? Sentence.of("table.total", dropped.getFirst())
+                            : Sentence.of(
+                                    "table.report-rows",
+                                    dropped.size(),
+                                    dropped.stream()
+                                            .limit(LINES_NAMED_MAX)
+                                            .map(String::valueOf)
+                                            .collect(Collectors.joining(
+                                                    ", ", "", dropped.size() > LINES_NAMED_MAX ? ", …" : ""))));
         }
     }
 

@@ -1,13 +1,14 @@
 package com.jitrace.app.table;
 
-import java.util.function.UnaryOperator;
 import com.jitrace.app.text.Spelling;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Reads a column of identifiers without the marks that exports add. */
 public final class IdentifierCells {
     private static final int CHARACTERS_MAX = 200;
-    private static final Pattern PLACEHOLDER = Pattern.compile("(?i)n/a|n\\.a\\.|[-—–/\\\\?]{1,3}|null|none|nan|tbd|无|暂无|空|待定");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?i)n/a|n\\.a\\.|[-—–/\\\\?]{1,3}|null|none|nan|tbd|无|暂无|空|待定");
 
     /** Exports put an apostrophe or a grave accent before a number, so that a spreadsheet keeps it as text. */
     private static final Pattern GUARDED = Pattern.compile("['`‘’][0-9A-Za-z][-0-9A-Za-z_./:?=&+ ]*");
@@ -15,7 +16,8 @@ public final class IdentifierCells {
     private static final Pattern GUARDED_NUMBER = Pattern.compile("['`‘’][0-9]+");
     private static final Pattern FULL_WIDTH = Pattern.compile("[-0-9A-Za-z０-９Ａ-Ｚａ-ｚ－]+");
 
-    private static final Pattern OTHER_VALUE = Pattern.compile("""
+    private static final Pattern OTHER_VALUE = Pattern.compile(
+            """
             -?[0-9]+([.,][0-9]+)?\\ ?([%元折€]|(?i:%\\ ?off)) | -?[$€£¥]\\ ?[0-9][0-9.,]*   # a share or money
             | -?[0-9]+[.,][0-9]{1,2} | [0-9]{1,3}(,[0-9]{3})+(\\.[0-9]+)?                  # a formatted number
             | (19|20)[0-9]{2}[-/年](0?[1-9]|1[0-2])[-/月][0-3]?[0-9]日?([\\ T][0-9:.]+Z?)?  # a day

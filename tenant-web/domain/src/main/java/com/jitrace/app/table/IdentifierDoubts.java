@@ -1,15 +1,15 @@
 package com.jitrace.app.table;
 
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.List;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the cells of a column of identifiers that are damaged, are something else, or stand for many. The other cells show what is usual. */
 public final class IdentifierDoubts {
@@ -78,18 +78,22 @@ public final class IdentifierDoubts {
 
     /** Most long numbers have only zeros after the digits that a spreadsheet keeps, and more of them than chance gives. */
     private static boolean isCut(Supplier<Stream<String>> cells) {
-        Supplier<Stream<String>> numbers = () ->
-                cells.get().filter(cell -> cell.length() > KEPT_DIGITS && NUMBER.matcher(cell).matches());
+        Supplier<Stream<String>> numbers = () -> cells.get()
+                .filter(cell ->
+                        cell.length() > KEPT_DIGITS && NUMBER.matcher(cell).matches());
         IntSummaryStatistics zeros = numbers.get()
                 .filter(CUT.asMatchPredicate())
                 .mapToInt(cell -> cell.length() - KEPT_DIGITS)
                 .summaryStatistics();
-        return zeros.getSum() >= CUT_ZEROS_MIN && zeros.getCount() * 2 >= numbers.get().count();
+        return zeros.getSum() >= CUT_ZEROS_MIN
+                && zeros.getCount() * 2 >= numbers.get().count();
     }
 
     /** The length of most numbers, if none has a leading zero, a few are a little shorter, and they are no counter; else 0. */
     private static int paddedDigits(Supplier<Stream<String>> cells) {
-        if (!cells.get().allMatch(cell -> cell.length() <= KEPT_DIGITS && NUMBER.matcher(cell).matches())) {
+        if (!cells.get()
+                .allMatch(cell ->
+                        cell.length() <= KEPT_DIGITS && NUMBER.matcher(cell).matches())) {
             return 0;
         }
         LongSummaryStatistics values = cells.get().mapToLong(Long::parseLong).summaryStatistics();
@@ -119,9 +123,7 @@ public final class IdentifierDoubts {
         String last = pair.group(4);
         boolean ascends = first.length() == last.length() && first.compareTo(last) < 0;
         boolean prefixTwice = !pair.group(1).isEmpty() && pair.group(3) != null;
-        return prefixTwice
-                ? ascends || first.length() < last.length()
-                : ascends && first.charAt(0) == last.charAt(0);
+        return prefixTwice ? ascends || first.length() < last.length() : ascends && first.charAt(0) == last.charAt(0);
     }
 
     /** Several words of one form. Blanks and slashes also group one identifier, so with them the words must begin alike. */
@@ -138,6 +140,7 @@ public final class IdentifierDoubts {
         String start = first.substring(0, (first.length() + 1) / 2);
         return !"/ ".contains(between.group(1))
                 ? words.stream().allMatch(word -> Math.abs(word.length() - first.length()) <= 1)
-                : first.length() > 4 && words.stream().allMatch(word -> word.length() == first.length() && word.startsWith(start));
+                : first.length() > 4
+                        && words.stream().allMatch(word -> word.length() == first.length() && word.startsWith(start));
     }
 }

@@ -1,20 +1,20 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.WrittenYesNo;
-import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.text.WrittenDay;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.WrittenDay;
+import com.jitrace.app.text.WrittenNumber;
+import com.jitrace.app.text.WrittenYesNo;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.Map;
-import java.time.LocalDate;
-import java.util.List;
-import java.util.HashMap;
-import java.util.function.Function;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 
 /** Tells the cells of one column that have a {@link RowMark}: by their words under any header, and by what the header asks. */
 public final class MarkedCells implements Predicate<String> {
@@ -49,7 +49,8 @@ public final class MarkedCells implements Predicate<String> {
         }
         addFlags(Spelling.fold(header));
         if (marks.contains(RowMark.OVERDUE)
-                && (Header.EXPIRES.test(header) || LAST_DAY.matcher(Spelling.fold(header)).matches())) {
+                && (Header.EXPIRES.test(header)
+                        || LAST_DAY.matcher(Spelling.fold(header)).matches())) {
             tests.add(cell -> isBefore(cell, today));
         }
         if (kind == ValueKind.AMOUNT) {
@@ -61,7 +62,9 @@ public final class MarkedCells implements Predicate<String> {
         if (marks.stream().anyMatch(mark -> mark != RowMark.EXPIRED && mark.isFlag(header))) {
             boolean namesPerson = header.endsWith("by") || header.endsWith("人");
             tests.add(cell -> isYes(cell)
-                    || (namesPerson ? !IdentifierCells.isPlaceholder(cell) : !NOTHING.matcher(cell).matches()));
+                    || (namesPerson
+                            ? !IdentifierCells.isPlaceholder(cell)
+                            : !NOTHING.matcher(cell).matches()));
         } else if (marks.contains(RowMark.EXPIRED) && RowMark.EXPIRED.isFlag(header)) {
             tests.add(MarkedCells::isYes); // its days are those of the future too
         } else if ((marks.contains(RowMark.VOIDED) && VALID.matcher(header).matches())
@@ -71,7 +74,8 @@ public final class MarkedCells implements Predicate<String> {
     }
 
     private void addAmounts(Table table, int column) {
-        boolean isQuantity = Header.QUANTITY.or(Header.MOVED_QUANTITY).test(table.header().get(column));
+        boolean isQuantity =
+                Header.QUANTITY.or(Header.MOVED_QUANTITY).test(table.header().get(column));
         if (marks.contains(RowMark.NEGATIVE)) {
             tests.add(cell -> WrittenNumber.isNegative(cell)
                     || (isQuantity && WrittenNumber.count(cell).equals(Optional.of(0))));
@@ -90,10 +94,11 @@ public final class MarkedCells implements Predicate<String> {
             above = Table.cell(row, column).isEmpty() ? above : Table.cell(row, column);
             rows.merge(above, 1, Integer::sum);
         }
-        rows.entrySet().removeIf(one -> WrittenNumber.converted(one.getKey(), "").stream()
-                .limit(1) // 1.000 is one
-                .map(BigDecimal::intValue)
-                .noneMatch(quantity -> quantity > 1 && one.getValue() % quantity != 0));
+        rows.entrySet()
+                .removeIf(one -> WrittenNumber.converted(one.getKey(), "").stream()
+                        .limit(1) // 1.000 is one
+                        .map(BigDecimal::intValue)
+                        .noneMatch(quantity -> quantity > 1 && one.getValue() % quantity != 0));
         return rows.keySet();
     }
 

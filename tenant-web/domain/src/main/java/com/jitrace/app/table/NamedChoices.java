@@ -1,13 +1,13 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.Spelling;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A program's {@link ColumnChoices}, which name columns by their headers. A header that the file lacks is passed over, except in a match.

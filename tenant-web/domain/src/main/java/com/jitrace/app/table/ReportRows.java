@@ -1,17 +1,19 @@
 package com.jitrace.app.table;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Tells the rows that a report has beside its data: totals, and lines for signatures and page numbers. */
 public final class ReportRows {
     private static final int CHARACTERS_MAX = 100;
 
-    private static final String COUNT = "[\\s\\p{Z}]*+[:：]?[\\s\\p{Z}]*+([(（]?[0-9][0-9.,]*+[\\s\\p{Z}]?\\p{L}{0,8}[)）]?)?";
+    private static final String COUNT =
+            "[\\s\\p{Z}]*+[:：]?[\\s\\p{Z}]*+([(（]?[0-9][0-9.,]*+[\\s\\p{Z}]?\\p{L}{0,8}[)）]?)?";
 
     /** A name of a company or product can be one of these words. */
     private static final Pattern TOTAL = Pattern.compile(
-            "(?iu)((grand|sub|sous|page)[- ]?total|totals?|sum|(zwischen|gesamt)?summe|gesamt(ergebnis)?|totale)(?![0-9])" + COUNT);
+            "(?iu)((grand|sub|sous|page)[- ]?total|totals?|sum|(zwischen|gesamt)?summe|gesamt(ergebnis)?|totale)(?![0-9])"
+                    + COUNT);
 
     private static final Pattern CHINESE_TOTAL =
             Pattern.compile("(.{0,30}([合总小共累][\\s\\p{Z}]*计|汇总)|共(?=\\s?[0-9]))([(（]大写[)）])?" + COUNT);
@@ -19,7 +21,8 @@ public final class ReportRows {
     /** What a spreadsheet calls the subtotal of a group. */
     private static final Pattern OF_GROUP = Pattern.compile("(?iu).+ (sub)?(total|ergebnis)");
 
-    private static final Pattern SUM = Pattern.compile("[-($€£¥￥]{0,2}[0-9]{1,7}([.,' ][0-9]{1,3}){0,4}\\)? ?\\p{L}{0,5}|-");
+    private static final Pattern SUM =
+            Pattern.compile("[-($€£¥￥]{0,2}[0-9]{1,7}([.,' ][0-9]{1,3}){0,4}\\)? ?\\p{L}{0,5}|-");
 
     private static final Pattern FOOTER = Pattern.compile(
             "(?iu)((制表|制单|审核|审批|复核|经办|经手|发货|收货|打印|导出|仓管|签收|验收|填表|操作)(人|员|时间|日期)?(签[字名章])?|签[字名章]|备注"
@@ -37,7 +40,9 @@ public final class ReportRows {
             return false;
         }
         boolean onlySums = row.stream()
-                .allMatch(cell -> cell.isEmpty() || cell.equals(title) || SUM.matcher(cell).matches());
+                .allMatch(cell -> cell.isEmpty()
+                        || cell.equals(title)
+                        || SUM.matcher(cell).matches());
         boolean hasGaps = filled(row) < filled(above);
         return TOTAL.matcher(title).matches()
                 ? onlySums || (isLast && hasGaps)
@@ -46,13 +51,16 @@ public final class ReportRows {
 
     /** For a list with one column. */
     public static boolean isTotal(String cell) {
-        return TOTAL.matcher(cell).matches() || (cell.chars().anyMatch(c -> c > 0xFF) && CHINESE_TOTAL.matcher(cell).matches());
+        return TOTAL.matcher(cell).matches()
+                || (cell.chars().anyMatch(c -> c > 0xFF)
+                        && CHINESE_TOTAL.matcher(cell).matches());
     }
 
     /** @param belowTotal there any caption begins such a line */
     static boolean isFooter(List<String> row, boolean belowTotal) {
         String first = row.stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
-        return FOOTER.matcher(first).matches() || (belowTotal && CAPTION.matcher(first).matches());
+        return FOOTER.matcher(first).matches()
+                || (belowTotal && CAPTION.matcher(first).matches());
     }
 
     /** The first cell with a letter, unless it is long. */

@@ -11,9 +11,11 @@ public enum RowMark {
     /** Of a product, a site or a partner. */
     WITHDRAWN("inactive|disabled|discontinued|已?(停用|禁用|注销|停业|停产)|inaktiv|gesperrt|inactif|inactiv[oa]"),
     REJECTED("rejected|scrap(ped)?|不合格|已?(剔除|报废)|ausschuss|rejetee?|rebut|rechazad[oa]"),
-    RETURNED("(sales|customer)?(refund(ed)?|return(ed)?)|credit(note|memo)|(销售|已|客户)?退[货款回](单|入库)?|红字|retoure?|ruckgabe|gutschrift"
-            + "|(retourne|rembourse)e?|devolucion|devuelt[oa]|reso"),
-    USED("used|uses|usage|redeemed|redemptions?|spent|已?(使用|核销|兑换)|已用|已领取|eingelost|verwendet|utilisee?|(usad|canjead)[oa]"),
+    RETURNED(
+            "(sales|customer)?(refund(ed)?|return(ed)?)|credit(note|memo)|(销售|已|客户)?退[货款回](单|入库)?|红字|retoure?|ruckgabe|gutschrift"
+                    + "|(retourne|rembourse)e?|devolucion|devuelt[oa]|reso"),
+    USED(
+            "used|uses|usage|redeemed|redemptions?|spent|已?(使用|核销|兑换)|已用|已领取|eingelost|verwendet|utilisee?|(usad|canjead)[oa]"),
     EXPIRED("expired|已?(过期|失效)|abgelaufen|expiree?|(caducad|vencid)[oa]"),
     /** The last day of its validity has passed. */
     OVERDUE,
@@ -25,7 +27,8 @@ public enum RowMark {
     UNKNOWN_STATUS;
 
     /** For rows about goods that are made or moved. */
-    public static final Set<RowMark> OF_GOODS = Set.of(VOIDED, CANCELLED, REJECTED, RETURNED, EXPIRED, NEGATIVE, UNKNOWN_STATUS);
+    public static final Set<RowMark> OF_GOODS =
+            Set.of(VOIDED, CANCELLED, REJECTED, RETURNED, EXPIRED, NEGATIVE, UNKNOWN_STATUS);
 
     /** For rows that describe something, whatever became of its goods. */
     public static final Set<RowMark> OF_DESCRIPTIONS = Set.of(VOIDED, CANCELLED, WITHDRAWN, UNKNOWN_STATUS);

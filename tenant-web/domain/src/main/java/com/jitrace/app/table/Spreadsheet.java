@@ -1,11 +1,7 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Sentence;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;

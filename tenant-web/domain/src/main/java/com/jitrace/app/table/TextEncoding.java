@@ -33,7 +33,17 @@ public final class TextEncoding {
     /** The encoding in which the whole file is well-formed text. */
     static Charset charsetOf(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTable {
         String head = head(bytes);
-        if (Stream.of("\u00D0\u00CF\u0011", "%PDF", "<?xml", "<html", "<!DOC", "<table", "<meta", "\u0089PNG", "\u00FF\u00D8", "\u001F\u008B")
+        if (Stream.of(
+                        "\u00D0\u00CF\u0011",
+                        "%PDF",
+                        "<?xml",
+                        "<html",
+                        "<!DOC",
+                        "<table",
+                        "<meta",
+                        "\u0089PNG",
+                        "\u00FF\u00D8",
+                        "\u001F\u008B")
                 .anyMatch(head::startsWith)) {
             throw new UnreadableTable("table.other-format");
         }

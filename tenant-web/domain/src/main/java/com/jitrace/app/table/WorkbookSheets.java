@@ -1,13 +1,13 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import java.io.IOException;
-import java.util.Collections;
-import java.util.ArrayList;
 
 /**
  * Takes the cells of a workbook's visible sheets as texts, and keeps the first of the sheets that look most like a table of this kind. It stops when the

@@ -1,17 +1,17 @@
 package com.jitrace.app.text;
 
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.HashMap;
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.util.ULocale;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,10 +38,13 @@ public record Language(String tag) implements Serializable {
         static final Map<String, Language> ALL = new HashMap<>();
 
         static {
-            Stream.concat(ISO_CODES.stream(), Stream.of(ULocale.getAvailableLocales()).map(ULocale::toLanguageTag))
+            Stream.concat(
+                            ISO_CODES.stream(),
+                            Stream.of(ULocale.getAvailableLocales()).map(ULocale::toLanguageTag))
                     .flatMap(tag -> ofTag(tag).stream())
                     .distinct()
-                    .sorted(Comparator.comparingInt((Language one) -> one.tag().length()).thenComparing(Language::tag))
+                    .sorted(Comparator.comparingInt((Language one) -> one.tag().length())
+                            .thenComparing(Language::tag))
                     .forEach(one -> CONSOLE.forEach(reader -> ALL.putIfAbsent(Spelling.fold(one.nameIn(reader)), one)));
             ALL.putAll(Map.of("chinese", CHINESE, "中文", CHINESE));
         }
@@ -91,7 +94,8 @@ public record Language(String tag) implements Serializable {
                 .filter(Matcher::lookingAt)
                 .flatMap(Language::ranges)
                 .filter(range -> range.getWeight() > 0)
-                .sorted(Comparator.comparingDouble(Locale.LanguageRange::getWeight).reversed())
+                .sorted(Comparator.comparingDouble(Locale.LanguageRange::getWeight)
+                        .reversed())
                 .map(Locale.LanguageRange::getRange)
                 .distinct();
     }

@@ -26,6 +26,8 @@ public record PhraseBook(Map<String, Map<String, String>> translations) {
     public String say(String original, Texts reader) {
         return of(original).isEmpty()
                 ? original
-                : reader.pick(of(original).keySet(), original).map(of(original)::get).orElse(original);
+                : reader.pick(of(original).keySet(), original)
+                        .map(of(original)::get)
+                        .orElse(original);
     }
 }

@@ -116,10 +116,13 @@ public final class Texts {
     /** The same for a text whose original is known. One in Chinese comes before the languages that the reader wants less. */
     public Optional<String> pick(Collection<String> tags, String original) {
         int place = wanted.indexOf(Language.CHINESE);
-        return pick(tags).filter(tag -> place < 0
-                || tag.equals(Language.CHINESE.tag())
-                || wanted.subList(0, place).stream().anyMatch(one -> one.nearest(List.of(tag)).isPresent())
-                || original.codePoints().noneMatch(c -> Character.UnicodeScript.of(c) == Character.UnicodeScript.HAN));
+        return pick(tags)
+                .filter(tag -> place < 0
+                        || tag.equals(Language.CHINESE.tag())
+                        || wanted.subList(0, place).stream()
+                                .anyMatch(one -> one.nearest(List.of(tag)).isPresent())
+                        || original.codePoints()
+                                .noneMatch(c -> Character.UnicodeScript.of(c) == Character.UnicodeScript.HAN));
     }
 
     /** The installed language that the texts are in. */

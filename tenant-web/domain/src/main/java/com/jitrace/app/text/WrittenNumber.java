@@ -3,7 +3,6 @@ package com.jitrace.app.text;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +62,8 @@ public final class WrittenNumber {
         Matcher amount = WITH_UNIT.matcher(Spelling.plain(typed));
         return amount.matches()
                 ? WrittenUnit.factor(amount.group(2), unit).stream()
-                        .flatMap(factor -> meanings(amount.group(1), "").stream().map(factor::multiply))
+                        .flatMap(
+                                factor -> meanings(amount.group(1), "").stream().map(factor::multiply))
                         .toList()
                 : List.of();
     }

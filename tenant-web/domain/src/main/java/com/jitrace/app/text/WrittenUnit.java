@@ -1,9 +1,9 @@
 package com.jitrace.app.text;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A unit that can be converted into the others of its kind.
@@ -54,8 +54,8 @@ record WrittenUnit(String symbol, String base, BigDecimal size, List<String> nam
 
     /** How many of the second unit the first one is; empty unless they are of one kind. */
     static Optional<BigDecimal> factor(String written, String wanted) {
-        return called(written).flatMap(from -> called(wanted)
-                .filter(to -> to.base.equals(from.base))
-                .map(to -> from.size.divide(to.size)));
+        return called(written)
+                .flatMap(from ->
+                        called(wanted).filter(to -> to.base.equals(from.base)).map(to -> from.size.divide(to.size)));
     }
 }

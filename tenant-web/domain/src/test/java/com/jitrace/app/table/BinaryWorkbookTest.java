@@ -1,23 +1,25 @@
 package com.jitrace.app.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
+
 import com.jitrace.app.text.Sentence;
-import java.util.List;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashSet;
-import java.io.ByteArrayOutputStream;
+import java.util.List;
 import java.util.Random;
-import org.apache.poi.ss.util.CellRangeAddress;
-import org.apache.poi.hssf.usermodel.HSSFWorkbook;
-import org.apache.poi.hssf.usermodel.HSSFSheet;
+import java.util.Set;
 import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFCellStyle;
 import org.apache.poi.hssf.usermodel.HSSFFormulaEvaluator;
+import org.apache.poi.hssf.usermodel.HSSFSheet;
+import org.apache.poi.hssf.usermodel.HSSFWorkbook;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.junit.jupiter.api.Test;
 
 class BinaryWorkbookTest {
-    private static final TableKind KIND = TableKind.of(100, List.of(FileField.of("lot", Header.LOT), FileField.of("made", Header.MADE)));
+    private static final TableKind KIND =
+            TableKind.of(100, List.of(FileField.of("lot", Header.LOT), FileField.of("made", Header.MADE)));
 
     private static byte[] workbook() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -54,7 +56,10 @@ class BinaryWorkbookTest {
         Table table = KIND.read(workbook());
 
         assertThat(table.rows())
-                .containsExactly(List.of("0004711", "2026-01-01"), List.of("1.23456789012346E+15", "2026-01-01"), List.of("L7", "2026-01-01"));
+                .containsExactly(
+                        List.of("0004711", "2026-01-01"),
+                        List.of("1.23456789012346E+15", "2026-01-01"),
+                        List.of("L7", "2026-01-01"));
         assertThat(table.notes()).containsExactly(Sentence.of("table.hidden", 1), Sentence.of("table.sheet", "Lots"));
     }
 

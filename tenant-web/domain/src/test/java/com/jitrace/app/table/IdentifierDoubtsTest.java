@@ -1,21 +1,30 @@
 package com.jitrace.app.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Stream;
+
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Random;
 
 class IdentifierDoubtsTest {
     private static List<String> doubts(List<String> column) {
-        Table table = new Table(List.of("serial"), column.stream().map(List::of).toList(), IntStream.range(2, column.size() + 2).boxed().toList(), List.of());
-        List<String> read = column.stream().map(IdentifierCells.reader(table, 0, ValueKind.NEW_IDENTIFIER)).toList();
+        Table table = new Table(
+                List.of("serial"),
+                column.stream().map(List::of).toList(),
+                IntStream.range(2, column.size() + 2).boxed().toList(),
+                List.of());
+        List<String> read = column.stream()
+                .map(IdentifierCells.reader(table, 0, ValueKind.NEW_IDENTIFIER))
+                .toList();
         IdentifierDoubts doubts = new IdentifierDoubts(ValueKind.NEW_IDENTIFIER, read::stream);
-        return read.stream().map(cell -> doubts.about(cell).orElse(cell).replace("table.", "")).toList();
+        return read.stream()
+                .map(cell -> doubts.about(cell).orElse(cell).replace("table.", ""))
+                .toList();
     }
 
     @ParameterizedTest
@@ -40,7 +49,12 @@ class IdentifierDoubtsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0123456789", "0123456789ABCDEFGHJKMNPQRSTVWXYZ", "!\"%&'()*+,-./0123456789:;<=>?ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"})
+    @ValueSource(
+            strings = {
+                "0123456789",
+                "0123456789ABCDEFGHJKMNPQRSTVWXYZ",
+                "!\"%&'()*+,-./0123456789:;<=>?ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
+            })
     void randomSerialsAreTakenAsTheyAre(String symbols) {
         Random random = new Random(97);
         for (int length : List.of(9, 13, 20)) {

@@ -1,13 +1,15 @@
 package com.jitrace.app.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReportRowsTest {
-    private static final TableKind KIND = TableKind.of(100, List.of(FileField.of("name", Header.NAME), FileField.of("city", Header.CITY)));
+    private static final TableKind KIND =
+            TableKind.of(100, List.of(FileField.of("name", Header.NAME), FileField.of("city", Header.CITY)));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -24,7 +26,9 @@ class ReportRowsTest {
             Note: new,Hamburg,1      | true
             """)
     void aRowAmongTheDataIsKeptUnlessItBelongsToTheReport(String row, boolean kept) throws UnreadableTable {
-        Table table = KIND.read(("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,").getBytes(StandardCharsets.UTF_8));
+        Table table =
+                KIND.read(("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,")
+                        .getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.lines()).isEqualTo(kept ? List.of(3, 4, 5) : List.of(3, 5));
     }

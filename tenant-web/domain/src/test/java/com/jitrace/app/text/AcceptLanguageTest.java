@@ -1,8 +1,9 @@
 package com.jitrace.app.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Set;
+
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,7 +29,9 @@ class AcceptLanguageTest {
             en,zh;q=0.8                | 礼盒     | en
             """)
     void aChineseOriginalComesBeforeWhatTheReaderWantsLess(String header, String original, String picked) {
-        assertThat(Texts.forConsumer(Optional.empty(), Optional.of(header)).pick(Set.of("zh-TW", "en"), original).orElse(""))
+        assertThat(Texts.forConsumer(Optional.empty(), Optional.of(header))
+                        .pick(Set.of("zh-TW", "en"), original)
+                        .orElse(""))
                 .isEqualTo(picked);
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.resolver;
 
 import com.jitrace.app.text.Language;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,5 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.table.ValueKind;
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -15,12 +12,15 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.ValueKind;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,8 +40,10 @@ public class SerialImporter implements Importer {
     public static final String KIND = "serials";
 
     static final String SERIAL = "serial";
-    static final FileField SERIAL_FIELD =
-            FileField.of(SERIAL, Header.SERIAL, Header.CODE, Header.OTHER_CODE, Header.LINK).holding(ValueKind.NEW_IDENTIFIER).required();
+    static final FileField SERIAL_FIELD = FileField.of(
+                    SERIAL, Header.SERIAL, Header.CODE, Header.OTHER_CODE, Header.LINK)
+            .holding(ValueKind.NEW_IDENTIFIER)
+            .required();
 
     private static final String GTIN = "gtin";
     private static final String WITH_GTIN = "withGtin";
@@ -87,7 +89,8 @@ public class SerialImporter implements Importer {
 
     @Override
     public Set<RowMark> marks(FieldFile file, ImportOptions options) {
-        return Stream.concat(RowMark.OF_GOODS.stream(), Stream.of(RowMark.MANY, RowMark.WITHDRAWN)).collect(Collectors.toSet());
+        return Stream.concat(RowMark.OF_GOODS.stream(), Stream.of(RowMark.MANY, RowMark.WITHDRAWN))
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -153,7 +156,8 @@ public class SerialImporter implements Importer {
                 .flatMap(taken -> Stream.ofNullable(serials.get(taken.serial())))
                 .forEach(row -> check.fault(row.fault(SERIAL, AdoptingSerials.TAKEN)));
         rows.stream()
-                .filter(row -> row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))
+                .filter(row ->
+                        row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))
                 .findFirst()
                 .ifPresent(row -> check.noteOnce(Sentence.of("serials.behind-hash", row.line())));
         serials.forEach((serial, row) -> check.row(

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.table.ReportRows;
 import com.jitrace.app.table.IdentifierCells;
+import com.jitrace.app.table.ReportRows;
 import com.jitrace.app.table.TextEncoding;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.text.Spelling;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.SerialSpread;
+import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

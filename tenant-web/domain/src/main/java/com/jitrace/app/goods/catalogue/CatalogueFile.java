@@ -27,7 +27,9 @@ final class CatalogueFile {
     private static final int COLUMNS_MAX = 200;
     private static final List<FileField> FIELDS = List.of(
             FileField.of("gtin", Header.GTIN).required(),
-            FileField.of("name", Header.NAME, Header.PRODUCT_NAME, Header.ARTICLE_NAME).exportedAs("fact.product").required(),
+            FileField.of("name", Header.NAME, Header.PRODUCT_NAME, Header.ARTICLE_NAME)
+                    .exportedAs("fact.product")
+                    .required(),
             FileField.of("description", Header.DESCRIPTION));
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
     private static final TableKind KIND = new TableKind(

@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.text.Sentence;
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;

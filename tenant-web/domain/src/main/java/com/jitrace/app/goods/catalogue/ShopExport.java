@@ -26,7 +26,8 @@ import org.jsoup.nodes.Element;
 final class ShopExport {
     private static final Set<String> HANDLES = Set.of("handle", "urlhandle");
     private static final String WOOCOMMERCE_BARCODE = "gtinupceanorisbn";
-    private static final Set<String> BARCODES = Set.of("variantbarcode", "variantbarcodes", "barcode", "barcodes", WOOCOMMERCE_BARCODE);
+    private static final Set<String> BARCODES =
+            Set.of("variantbarcode", "variantbarcodes", "barcode", "barcodes", WOOCOMMERCE_BARCODE);
     private static final Set<String> NAMES = Set.of("title", "name");
     private static final Set<String> DESCRIPTIONS = Set.of("bodyhtml", "description");
     private static final List<String> OPTIONS = List.of("option1value", "option2value", "option3value");
@@ -89,7 +90,8 @@ final class ShopExport {
         try {
             return asCatalogue(
                     new TableKind(TableKind.BYTES_MAX, ROWS_MAX, kind.columnsMax(), kind.isColumn(), kind.isKey())
-                            .read(bytes), prefixes);
+                            .read(bytes),
+                    prefixes);
         } catch (UnreadableTable noExportEither) {
             return Optional.empty();
         }
@@ -209,7 +211,10 @@ final class ShopExport {
                 .filter(number -> cell.indexOf(':') < 0 || number.matches("[-0-9 .,E+']+"))
                 .toList();
         return Stream.of(
-                        numbers.stream().filter(one -> Gtin.read(one).filter(gtin -> gtin.isUnder(prefixes)).isPresent()),
+                        numbers.stream()
+                                .filter(one -> Gtin.read(one)
+                                        .filter(gtin -> gtin.isUnder(prefixes))
+                                        .isPresent()),
                         numbers.stream().filter(one -> Gtin.read(one).isPresent()),
                         numbers.stream())
                 .flatMap(some -> some)

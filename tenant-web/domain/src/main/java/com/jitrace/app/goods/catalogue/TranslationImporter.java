@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.translation.BrandPhrase;
 import com.jitrace.app.goods.translation.BrandPhrases;
 import com.jitrace.app.organisation.account.Role;
@@ -12,10 +10,12 @@ import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;

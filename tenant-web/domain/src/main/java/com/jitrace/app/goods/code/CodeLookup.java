@@ -84,11 +84,14 @@ public class CodeLookup {
                 LabelText.printed(text).ifPresent(serial -> printed.put(text, serial));
             }
         });
-        Map<PrintedSerial, SerialIndex.AdoptedItem> found = new HashMap<>(serials.find(self, Set.copyOf(printed.values())));
+        Map<PrintedSerial, SerialIndex.AdoptedItem> found =
+                new HashMap<>(serials.find(self, Set.copyOf(printed.values())));
         Map<String, PrintedSerial> tidied = new HashMap<>();
         printed.forEach((text, serial) -> {
             if (!found.containsKey(serial) && !issued.containsKey(codes.get(text))) {
-                LabelText.tidied(text).filter(other -> !other.equals(serial)).ifPresent(other -> tidied.put(text, other));
+                LabelText.tidied(text)
+                        .filter(other -> !other.equals(serial))
+                        .ifPresent(other -> tidied.put(text, other));
             }
         });
         found.putAll(serials.find(self, Set.copyOf(tidied.values())));

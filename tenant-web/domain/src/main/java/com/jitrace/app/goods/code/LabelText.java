@@ -34,8 +34,8 @@ public record LabelText(
     private static final int GTIN_DIGITS = 14;
 
     /** Quotes, the symbology identifier of ISO/IEC 15424, and the mark of an encoding (ECI). */
-    private static final Pattern WRAPPING =
-            Pattern.compile("^[\\x00-\\x20'\"‘“„<]*+(?:][A-Za-z][0-9A-Za-z])?(?:\\\\0000[0-9]{2})?|[\\x00-\\x20'\"’”“>.,;。]{1,8}$");
+    private static final Pattern WRAPPING = Pattern.compile(
+            "^[\\x00-\\x20'\"‘“„<]*+(?:][A-Za-z][0-9A-Za-z])?(?:\\\\0000[0-9]{2})?|[\\x00-\\x20'\"’”“>.,;。]{1,8}$");
 
     private static final Pattern SEPARATOR =
             Pattern.compile("(?i)[<{\\[](?:GS|RS|EOT|FNC1)[>}\\]]|[\\x1d\\x1e\\x04␝␞␄|~^]");
@@ -189,8 +189,9 @@ public record LabelText(
         if (seen.length() > CHARACTERS_MAX || seen.indexOf("://") != seen.lastIndexOf("://")) {
             return Optional.empty();
         }
-        String text =
-                SCANNER_FRAME.matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|")).replaceAll("");
+        String text = SCANNER_FRAME
+                .matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|"))
+                .replaceAll("");
         Matcher link = WEB_LINK.matcher(text);
         Matcher urn = SGTIN_URN.matcher(text);
         if (link.matches()) {

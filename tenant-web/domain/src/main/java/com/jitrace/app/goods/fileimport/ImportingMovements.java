@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -13,6 +12,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.UnreadableTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,9 +48,7 @@ public class ImportingMovements {
 
     public ImportOutcome read(ImportOptions options, byte[] bytes, NamedChoices choices) {
         try {
-            return files.look(
-                    files.upload(MovementImporter.KIND, bytes, options, choices),
-                    FileCheck.Window.NONE);
+            return files.look(files.upload(MovementImporter.KIND, bytes, options, choices), FileCheck.Window.NONE);
         } catch (UnreadableTable e) {
             return new ImportOutcome.Refused(
                     switch (e.fault().code()) {

@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import java.util.Set;
-import com.jitrace.app.table.RowMark;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
@@ -9,12 +7,14 @@ import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,7 +41,15 @@ final class MovementColumns {
 
     // lists of codes have a running number called "item", and tills write day and time apart
     private static final List<FileField> OF_EACH_ACT = List.of(
-            field(CODE, Header.CODE, Header.SERIAL, Header.LINK, Header.ITEM, Header.CHILD, Header.SSCC, Header.OTHER_CODE)
+            field(
+                            CODE,
+                            Header.CODE,
+                            Header.SERIAL,
+                            Header.LINK,
+                            Header.ITEM,
+                            Header.CHILD,
+                            Header.SSCC,
+                            Header.OTHER_CODE)
                     .firstWith(MovementColumns::namesGoods),
             field(REGION, Header.REGION),
             field(CITY, Header.CITY).brokenBy(Table::isError),
@@ -49,7 +57,14 @@ final class MovementColumns {
             field(AT, Header.TIME, Header.TIME_OF_SALE).firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
             field(STATUS, Header.STATUS),
             field(CANCELLED, Header.REJECTED));
-    private static final FileField ADDRESSEE = field(TO, Header.ADDRESSEE, Header.PARTNER, Header.SHIP_TO, Header.CUSTOMER, Header.DEALER_NAME, Header.DISTRIBUTOR)
+    private static final FileField ADDRESSEE = field(
+                    TO,
+                    Header.ADDRESSEE,
+                    Header.PARTNER,
+                    Header.SHIP_TO,
+                    Header.CUSTOMER,
+                    Header.DEALER_NAME,
+                    Header.DISTRIBUTOR)
             // that word alone also counts rows
             .orCalled(Header.PARTNER_NUMBER.and(FileField.spelled("编号").negate()));
     private static final FileField TARGET = field(INTO, Header.PARENT, Header.CASE, Header.PALLET);
@@ -97,7 +112,8 @@ final class MovementColumns {
                         List.of(
                                 ADDRESSEE,
                                 field(ORDER, Header.ORDER).brokenBy(cell -> false),
-                                field(DESPATCH, Header.DESPATCH, Header.DOCUMENT_NUMBER).brokenBy(cell -> false));
+                                field(DESPATCH, Header.DESPATCH, Header.DOCUMENT_NUMBER)
+                                        .brokenBy(cell -> false));
                     case PACK -> List.of(TARGET);
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), DayColumns.FIELDS.stream())
@@ -122,7 +138,8 @@ final class MovementColumns {
 
     private static FileField withDayOf(TableAct act, FileField time) {
         return switch (act) {
-            case SHIP, PARTNER_TRANSFER -> time.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE);
+            case SHIP, PARTNER_TRANSFER ->
+                time.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE);
             case RECEIVE -> time.orCalled(Header.TIME_OF_RECEIPT).orCalled(Header.DOCUMENT_DATE);
             case RETURN, PARTNER_RETURN -> time.orCalled(Header.TIME_OF_RETURN).orCalled(Header.DOCUMENT_DATE);
             case SELL, PARTNER_SALE -> time.orCalled(Header.DOCUMENT_DATE);
@@ -136,7 +153,13 @@ final class MovementColumns {
             case RETURN, PARTNER_RETURN, STEP -> Set.of(RowMark.VOIDED);
             case RECEIVE -> Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.NEGATIVE);
             case RELEASE, PACK, SHIP, PARTNER_TRANSFER, SELL, PARTNER_SALE ->
-                Set.of(RowMark.VOIDED, RowMark.CANCELLED, RowMark.REJECTED, RowMark.RETURNED, RowMark.EXPIRED, RowMark.NEGATIVE);
+                Set.of(
+                        RowMark.VOIDED,
+                        RowMark.CANCELLED,
+                        RowMark.REJECTED,
+                        RowMark.RETURNED,
+                        RowMark.EXPIRED,
+                        RowMark.NEGATIVE);
         };
     }
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;

@@ -1,37 +1,36 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import org.hibernate.Session;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.Map;
-import com.jitrace.app.goods.lot.Lots;
-import java.util.List;
-import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.code.IssuedItem;
-import java.util.HashMap;
-import java.util.function.Function;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFault;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
 public final class StatedGoods {
-    public static final FileField GTIN = FileField.of("gtin", Header.GTIN)
-            .firstWith(cell -> !cell.isEmpty())
-            .brokenBy(cell -> false);
+    public static final FileField GTIN =
+            FileField.of("gtin", Header.GTIN).firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false);
 
     private record StatedLot(FieldRow row, IssuedItem item) {}
 
@@ -41,7 +40,8 @@ public final class StatedGoods {
     public static Optional<FieldFault> otherGtin(FieldRow row, IssuedItem item) {
         String stated = row.text(GTIN.id());
         return item.gtin().isContradictedBy(stated)
-                        && Gtin.read(LabelText.of(row.text(MovementColumns.CODE)).gtin())
+                        && Gtin.read(LabelText.of(row.text(MovementColumns.CODE))
+                                        .gtin())
                                 .map(printed -> printed.isContradictedBy(stated))
                                 .orElse(true)
                 ? Optional.of(row.fault(GTIN.id(), "movements.fault.OTHER_GTIN", item.gtin())
@@ -58,15 +58,16 @@ public final class StatedGoods {
             if (step.goods() instanceof Selection.Found found
                     && !(step.action() instanceof Action.Release)
                     && !row.text(ReleaseColumns.LOT).isEmpty()) {
-                found.items().forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
-                        .add(new StatedLot(row, item)));
+                found.items()
+                        .forEach(item -> byBrand.computeIfAbsent(item.brand(), brand -> new ArrayList<>())
+                                .add(new StatedLot(row, item)));
             }
         }
         byBrand.forEach((brand, rows) -> unitOfWork
                 .readDatabaseOf(brand, session -> inOtherLots(session, rows))
-                .forEach(row -> check.fault(row.fault(
-                                ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
-                        .withCode("OTHER_LOT"))));
+                .forEach(row -> check.fault(
+                        row.fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
+                                .withCode("OTHER_LOT"))));
     }
 
     private static List<FieldRow> inOtherLots(Session session, List<StatedLot> rows) {

@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.table.RowMark;
 import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.WrittenNumber;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -50,7 +50,8 @@ record TillColumns(TableAct act, boolean signed) {
     private static Optional<String> refundIn(FieldRow row) {
         if (isRefund(row.text(TYPE))) {
             return Optional.of(TYPE);
-        } else if (says(row.text(MovementColumns.STATUS), VOID) || RowMark.RETURNED.isCalled(row.text(MovementColumns.STATUS))) {
+        } else if (says(row.text(MovementColumns.STATUS), VOID)
+                || RowMark.RETURNED.isCalled(row.text(MovementColumns.STATUS))) {
             return Optional.of(MovementColumns.STATUS);
         } else if (WrittenNumber.isNegative(row.text(QUANTITY))
                 || ZERO.matcher(row.text(QUANTITY)).matches()) {
@@ -74,6 +75,7 @@ record TillColumns(TableAct act, boolean signed) {
     /** A till voids a sale to take it back. */
     private static boolean isRefund(String cell) {
         return !cell.isEmpty()
-                && Stream.of(RowMark.RETURNED, RowMark.VOIDED, RowMark.CANCELLED).anyMatch(mark -> mark.isCalled(cell));
+                && Stream.of(RowMark.RETURNED, RowMark.VOIDED, RowMark.CANCELLED)
+                        .anyMatch(mark -> mark.isCalled(cell));
     }
 }

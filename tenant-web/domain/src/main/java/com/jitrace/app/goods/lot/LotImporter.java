@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -60,7 +60,8 @@ public class LotImporter implements Importer {
 
     private List<FileField> fields() {
         List<FileField> fields = new ArrayList<>(List.of(
-                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN)).exportedAs("table.field.gtin"),
+                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN))
+                        .exportedAs("table.field.gtin"),
                 FileField.of(LOT, Header.LOT).required()));
         fields.addAll(DayColumns.FIELDS);
         dating.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));

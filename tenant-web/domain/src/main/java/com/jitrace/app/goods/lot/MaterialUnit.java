@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.text.WrittenNumber;
-import java.util.stream.Stream;
 import com.jitrace.app.text.Spelling;
-import java.util.Set;
-import java.math.RoundingMode;
-import java.util.Optional;
-import java.util.Locale;
-import java.util.List;
-import java.util.Comparator;
+import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** How the goods of a lot without codes are measured. The chain has only whole numbers, so a <i>count</i> is in pieces, or in thousandths of any other unit. */
 public enum MaterialUnit {

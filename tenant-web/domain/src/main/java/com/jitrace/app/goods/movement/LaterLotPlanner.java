@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -54,8 +54,10 @@ class LaterLotPlanner {
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
             return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
-        Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(who.organisation(), session -> lots.find(session, products.getFirst(), command.lot())
-                .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
+        Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(
+                who.organisation(),
+                session -> lots.find(session, products.getFirst(), command.lot())
+                        .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
         }
@@ -64,15 +66,11 @@ class LaterLotPlanner {
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), session -> {
             Recording.Entries entries = recording.begin(session, Lots.ASSIGNMENT);
             goods.shares()
-                    .forEach(items -> entries.add(
-                            event,
-                            items,
-                            Optional.empty(),
-                            (share, details) -> {
-                                Lots.Named lot = lots.named(session, products.getFirst(), command.lot());
-                                lots.addDays(session, lot.id(), command.days());
-                                return lot.assigning(share.goods(), details);
-                            }));
+                    .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
+                        Lots.Named lot = lots.named(session, products.getFirst(), command.lot());
+                        lots.addDays(session, lot.id(), command.days());
+                        return lot.assigning(share.goods(), details);
+                    }));
             return entries.send(who);
         });
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -40,7 +40,7 @@ final class LineFile {
                             FileField.of(PALLET, Header.PALLET),
                             FileField.of(ReleaseColumns.LOT, Header.LOT),
                             FileField.of(STATUS, Header.STATUS, Header.REJECTED),
-StatedGoods.GTIN),
+                            StatedGoods.GTIN),
                     DayColumns.FIELDS.stream())
             .toList();
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.packing;
 
-import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.fileimport.StatedLots;
 import com.jitrace.app.goods.fileimport.StepReport;
 import com.jitrace.app.goods.lot.Lots;
@@ -113,7 +113,8 @@ public class LineImporter implements Importer {
                 .flatMap(issued -> stated.add(issued.productId(), item.release()))
                 .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
-                .flatMap(issued -> StatedGoods.otherGtin(check.file().row(check.file().table().row(item.line())), issued))
+                .flatMap(issued -> StatedGoods.otherGtin(
+                        check.file().row(check.file().table().row(item.line())), issued))
                 .ifPresent(check::fault));
         CheckingPackings.Plan plan = checking.ofItems(
                 items.stream().filter(item -> !check.hasFault(item.line())).toList(),

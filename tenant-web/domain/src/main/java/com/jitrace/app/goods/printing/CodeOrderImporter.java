@@ -44,8 +44,11 @@ public class CodeOrderImporter implements Importer {
     private static final String QUANTITY = "quantity";
     private static final String LOT = "lot";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of(PRODUCT, Translated.of("print.gtin-or-sku"), List.of(Header.GTIN, Header.SKU, Header.ARTICLE_NUMBER))
-.exportedAs("print.gtin-or-sku")
+            FileField.of(
+                            PRODUCT,
+                            Translated.of("print.gtin-or-sku"),
+                            List.of(Header.GTIN, Header.SKU, Header.ARTICLE_NUMBER))
+                    .exportedAs("print.gtin-or-sku")
                     .required(),
             FileField.of(QUANTITY, Header.QUANTITY, Header.MOVED_QUANTITY).required(),
             FileField.of(LOT, Header.LOT));

@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -9,10 +7,12 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
@@ -43,7 +43,14 @@ public class WasteImporter implements Importer {
     private static final String LAST = "last";
     private static final String STATUS = "status";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of(LABEL, Header.CODE, Header.SERIAL, Header.LINK, Header.LABEL_NUMBER, Header.FIRST, Header.OTHER_CODE)
+            FileField.of(
+                            LABEL,
+                            Header.CODE,
+                            Header.SERIAL,
+                            Header.LINK,
+                            Header.LABEL_NUMBER,
+                            Header.FIRST,
+                            Header.OTHER_CODE)
                     .required(),
             FileField.of(LAST, Header.LAST),
             FileField.of(STATUS, Header.STATUS, Header.REJECTED));

@@ -1,8 +1,5 @@
 package com.jitrace.app.governance.tier;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import com.jitrace.app.table.Table;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -13,15 +10,18 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Translated;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.text.WrittenYesNo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,7 +58,8 @@ record PartnerFileRow(int line, PartnerForm form) {
         List<FileField> fields = new ArrayList<>(ofBrand ? OF_BRAND : OF_EVERY_PATRON);
         if (Stream.of("partners.partner", "nav.sites")
                 .allMatch(key -> table.header().stream().anyMatch(FileField.titled(key)))) {
-            fields.replaceAll(field -> field.id().equals(NUMBER) ? field.orCalled(FileField.titled("table.field." + NUMBER)) : field);
+            fields.replaceAll(field ->
+                    field.id().equals(NUMBER) ? field.orCalled(FileField.titled("table.field." + NUMBER)) : field);
             fields.add(STATE);
         }
         return fields;

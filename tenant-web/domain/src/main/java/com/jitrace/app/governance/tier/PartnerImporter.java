@@ -1,7 +1,5 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Role;
@@ -19,9 +17,11 @@ import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;

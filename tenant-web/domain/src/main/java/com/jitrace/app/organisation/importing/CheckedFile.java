@@ -1,14 +1,14 @@
 package com.jitrace.app.organisation.importing;
 
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.time.Instant;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /** A file's check, and how to record it. */
@@ -30,7 +30,8 @@ record CheckedFile(FileCheck check, Importer.Writer writer) {
             }
             checkValues(importer, check, LocalDate.ofInstant(Instant.ofEpochMilli(now), ZoneOffset.UTC));
             // the rows of a column that may be the wrong one would only give misleading faults
-            return new CheckedFile(check, check.faultOfFile().isEmpty() ? importer.check(check) : Importer.Writer.NOTHING);
+            return new CheckedFile(
+                    check, check.faultOfFile().isEmpty() ? importer.check(check) : Importer.Writer.NOTHING);
         } catch (UnreadableTable e) {
             check.fault(e.fault());
             return new CheckedFile(check, Importer.Writer.NOTHING);

@@ -1,16 +1,16 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.ValueKind;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import com.jitrace.app.table.IdentifierDoubts;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnSample;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.IdentifierDoubts;
+import com.jitrace.app.table.ValueKind;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Judges the column of each field by its values: whether another column fits better, and whether its identifiers are whole. */
 final class ColumnCheck {
@@ -41,9 +41,8 @@ final class ColumnCheck {
 
     private boolean askAboutRival(FileField field) {
         ColumnSample own = ColumnSample.of(file.table(), file.column(field.id()));
-        boolean mayHaveRival = field.kind() == ValueKind.NEW_IDENTIFIER
-                || field.kind() == ValueKind.CODE
-                || !own.fits(field.kind());
+        boolean mayHaveRival =
+                field.kind() == ValueKind.NEW_IDENTIFIER || field.kind() == ValueKind.CODE || !own.fits(field.kind());
         if (own.cells().isEmpty() || !mayHaveRival) {
             return false;
         }
@@ -78,7 +77,9 @@ final class ColumnCheck {
                 isEndOfRange(own, column)
                         || (isCalled
                                 ? other.tellsRowsApart() && !nameTheSame(own.first(), other.first())
-                                : isDoubtful && other.looksLikeIdentifiers() && !Header.isKnown(file.table().header().get(column)));
+                                : isDoubtful
+                                        && other.looksLikeIdentifiers()
+                                        && !Header.isKnown(file.table().header().get(column)));
             case CODE -> isDoubtful && other.tellsRowsApart() && !nameTheSame(own.first(), other.first());
             default -> other.fits(field.kind());
         };
@@ -99,18 +100,21 @@ final class ColumnCheck {
         String shorter = one.length() > other.length() ? other : one;
         return one.equals(other)
                 || (WITH_GTIN.matcher(longer).find()
-                        && Pattern.compile("(21[/)]?|\\.)" + Pattern.quote(shorter) + "(?![0-9A-Za-z])").matcher(longer).find());
+                        && Pattern.compile("(21[/)]?|\\.)" + Pattern.quote(shorter) + "(?![0-9A-Za-z])")
+                                .matcher(longer)
+                                .find());
     }
 
     private void doubt(FileField field) {
         IdentifierDoubts doubts =
                 new IdentifierDoubts(file.kindOf(field), () -> file.rows().map(row -> row.text(field.id())));
         int column = file.column(field.id());
-        file.rows().filter(FieldRow::isWhole).forEach(row -> doubts.about(row.text(field.id()))
-                .ifPresent(key -> {
+        file.rows()
+                .filter(FieldRow::isWhole)
+                .forEach(row -> doubts.about(row.text(field.id())).ifPresent(key -> {
                     check.offer(column, ColumnChoices.Answer.ACCEPT);
-                    check.faultOfValue(
-                            row.fault(field.id(), key, file.table().name(column), FieldFault.cut(row.text(field.id()))));
+                    check.faultOfValue(row.fault(
+                            field.id(), key, file.table().name(column), FieldFault.cut(row.text(field.id()))));
                 }));
     }
 }

@@ -1,18 +1,18 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Sentence;
-import com.jitrace.app.table.NamedChoices;
-import jakarta.inject.Inject;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.app.table.ColumnChoices;
-import java.util.stream.Collectors;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Remembers an organisation's choice of columns for its next file of the same kind with the same header. */
 @ApplicationScoped
@@ -38,9 +38,8 @@ class ColumnMemory {
     ChosenTable forProgram(Importer importer, ImportOptions options, Table table, NamedChoices named)
             throws UnreadableTable {
         ColumnChoices earlier = find(importer, options, table).matches();
-        ColumnChoices own = named.equals(NamedChoices.NONE)
-                ? ColumnChoices.NONE
-                : named.in(table, importer.fields(table, options));
+        ColumnChoices own =
+                named.equals(NamedChoices.NONE) ? ColumnChoices.NONE : named.in(table, importer.fields(table, options));
         return new ChosenTable(own.columns().isEmpty() ? noted(table, earlier) : table, earlier.and(own));
     }
 
@@ -64,7 +63,9 @@ class ColumnMemory {
 
     private static String layout(Importer importer, ImportOptions options, Table table) {
         String text = Stream.concat(
-                        Stream.of(importer.kind(), importer.recordedOnceAs(options).orElse("")),
+                        Stream.of(
+                                importer.kind(),
+                                importer.recordedOnceAs(options).orElse("")),
                         table.header().stream().map(Spelling::fold))
                 .collect(Collectors.joining("\n"));
         return Hash.over(text.getBytes(StandardCharsets.UTF_8)).hex();

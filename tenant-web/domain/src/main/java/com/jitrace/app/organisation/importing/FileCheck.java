@@ -1,15 +1,14 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.ColumnSample;
-import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.Header;
-import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -23,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -224,7 +221,9 @@ public final class FileCheck {
 
     /** By line. */
     public List<FieldFault> faults() {
-        return Stream.concat(faults.stream(), faultsOfValues.values().stream()).sorted(Comparator.comparingInt(FieldFault::line)).toList();
+        return Stream.concat(faults.stream(), faultsOfValues.values().stream())
+                .sorted(Comparator.comparingInt(FieldFault::line))
+                .toList();
     }
 
     /** The first fault that leaving out rows cannot remove. */

@@ -1,14 +1,14 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
-import java.util.List;
-import jakarta.inject.Inject;
-import java.time.Duration;
+import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.table.ColumnChoices;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import org.hibernate.Session;
 
 /** The choices of columns for recorded files, in the open database of their organisation. */
 @Dependent

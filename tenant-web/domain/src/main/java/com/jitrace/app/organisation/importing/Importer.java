@@ -1,11 +1,11 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.entry.CanonicalJson;

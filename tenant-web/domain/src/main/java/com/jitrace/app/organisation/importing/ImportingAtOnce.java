@@ -1,13 +1,12 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.merkle.Hash;
@@ -57,7 +56,10 @@ public class ImportingAtOnce {
             }
             if (!request.choices().matched().isEmpty()) {
                 memory.remember(
-                        importers.of(request.kind()), request.options(), check.file().table(), check.file().choices().matches());
+                        importers.of(request.kind()),
+                        request.options(),
+                        check.file().table(),
+                        check.file().choices().matches());
             }
             return check.rowsToRecord() > 0 && checked.needsJob(importers.of(request.kind()), rowsAtOnceMax)
                     ? start(request, bytes, check)
@@ -76,7 +78,13 @@ public class ImportingAtOnce {
         }
         ColumnMemory.ChosenTable chosen = memory.forProgram(importer, request.options(), table, request.choices());
         return CheckedFile.of(
-                importer, chosen.table(), chosen.choices(), request.options(), window, Optional.empty(), unitOfWork.now());
+                importer,
+                chosen.table(),
+                chosen.choices(),
+                request.options(),
+                window,
+                Optional.empty(),
+                unitOfWork.now());
     }
 
     private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTable {

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -9,6 +8,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.merkle.Hash;
@@ -72,7 +72,14 @@ public class ImportingFiles {
             String content = StagedFiles.content(chosen.table());
             String id = unitOfWork.newId();
             return staged(files -> {
-                files.add(id, kind, options, Hash.over(bytes).hex(), content, unitOfWork.user().accountId(), unitOfWork.now());
+                files.add(
+                        id,
+                        kind,
+                        options,
+                        Hash.over(bytes).hex(),
+                        content,
+                        unitOfWork.user().accountId(),
+                        unitOfWork.now());
                 files.choose(id, chosen.choices());
                 return id;
             });
@@ -130,7 +137,13 @@ public class ImportingFiles {
     private ImportOutcome.Preview preview(StagedFile file, FileCheck.Window window, TableSlot slot) {
         Importer importer = importers.of(file.kind());
         FileCheck check = CheckedFile.of(
-                        importer, table(file, slot), file.choices(), file.options(), window, Optional.empty(), unitOfWork.now())
+                        importer,
+                        table(file, slot),
+                        file.choices(),
+                        file.options(),
+                        window,
+                        Optional.empty(),
+                        unitOfWork.now())
                 .check();
         if (file.stage() == StagedFile.Stage.OPEN
                 && staged(files -> files.committed(file, importer)).isPresent()) {
@@ -212,7 +225,11 @@ public class ImportingFiles {
                         .<ImportOutcome>map(other -> ImportOutcome.Receipt.repeated(other, files))
                         .orElseGet(() -> new ImportOutcome.Refused(refusal.get())));
             }
-            memory.remember(importer, file.options(), checked.check().file().table(), file.choices().forNextFile());
+            memory.remember(
+                    importer,
+                    file.options(),
+                    checked.check().file().table(),
+                    file.choices().forNextFile());
             return checked.needsJob(importer, rowsAtOnceMax)
                     ? staged(files -> jobs.start(files, file.id(), checked.check()))
                     : new StagedRun(unitOfWork, importer, file.id(), checked, Optional.empty()).record();

@@ -1,25 +1,25 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ValueKind;
-import java.util.stream.Stream;
-import java.util.Set;
-import com.jitrace.app.text.Sentence;
-import com.jitrace.app.table.RowStatus;
-import com.jitrace.app.table.RowMark;
-import java.util.function.Predicate;
-import com.jitrace.app.table.MarkedCells;
-import java.time.LocalDate;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashSet;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
+import com.jitrace.app.table.MarkedCells;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.Table;
+import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.text.Sentence;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the rows that say that they do not count, in any column that the importer does not read. In a list of events each is a fault that can be left
@@ -42,16 +42,16 @@ final class MarkCheck {
     }
 
     void ofEvents() {
-        Stream.concat(statusFields().map(file::column), unreadColumns()).forEach(column -> marked(column)
-                .forEach(row -> {
+        Stream.concat(statusFields().map(file::column), unreadColumns())
+                .forEach(column -> marked(column).forEach(row -> {
                     if (file.fieldOf(column).isEmpty()) {
                         check.markUnclear(column);
                     }
-                    check.faultOfValue(FieldFault.of(
-                                    file.fieldOf(column), "table.row-marked", name(column), cell(row, column))
-                            .withCode(MARKED)
-                            .withValue(cell(row, column))
-                            .inLine(row.line()));
+                    check.faultOfValue(
+                            FieldFault.of(file.fieldOf(column), "table.row-marked", name(column), cell(row, column))
+                                    .withCode(MARKED)
+                                    .withValue(cell(row, column))
+                                    .inLine(row.line()));
                 }));
         noteLargerQuantity();
     }
@@ -62,7 +62,8 @@ final class MarkCheck {
                 .filter(column -> Header.QUANTITY.or(Header.MOVED_QUANTITY).test(name(column)))
                 .forEach(column -> marked(column, Set.of(RowMark.MANY))
                         .findFirst()
-                        .ifPresent(row -> check.noteOnce(Sentence.of("table.quantity-larger", row.line(), cell(row, column)))));
+                        .ifPresent(row ->
+                                check.noteOnce(Sentence.of("table.quantity-larger", row.line(), cell(row, column)))));
     }
 
     void ofOtherRows() {

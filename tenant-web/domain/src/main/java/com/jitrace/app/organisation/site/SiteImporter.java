@@ -1,18 +1,17 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.table.RowMark;
-import java.util.function.Predicate;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Imports warehouses and shops. Sites that the file does not name stay as they are. */
 @ApplicationScoped
@@ -34,7 +34,9 @@ public class SiteImporter implements Importer {
     private static final Predicate<String> OF_BRAND = FileField.titled("sites.by-brand");
 
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", Header.NAME, Header.SITE).exportedAs("sites.site").required(),
+            FileField.of("name", Header.NAME, Header.SITE)
+                    .exportedAs("sites.site")
+                    .required(),
             FileField.of("kind", Header.TYPE),
             FileField.of("country", Header.COUNTRY),
             FileField.of("region", Header.REGION),
@@ -79,7 +81,8 @@ public class SiteImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) {
-        List<FieldRow> rows = check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
+        List<FieldRow> rows =
+                check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
         SiteChanges draft = managing.draft();
         for (FieldRow row : rows) {
             draft.addRow(row.line(), form(row))

@@ -106,7 +106,8 @@ public final class PassportFile {
                                                 declared.worded(field).label(language.locale())),
                                         List.of(header -> idOf.apply(header).equals(field.id())))),
                         Stream.of(
-                                FileField.of(GTIN, Translated.of("table.field.gtin"), List.of(Header.GTIN)).exportedAs("table.field.gtin"),
+                                FileField.of(GTIN, Translated.of("table.field.gtin"), List.of(Header.GTIN))
+                                        .exportedAs("table.field.gtin"),
                                 FileField.of(LOT, Translated.of("table.field.lot"), List.of(Header.LOT)),
                                 FileField.of(
                                         CODE,
@@ -115,7 +116,7 @@ public final class PassportFile {
                                                 Header.CODE,
                                                 FileField.spelled("link").or(FileField.spelled("digital link")),
                                                 Header.SERIAL,
-Header.OTHER_CODE)),
+                                                Header.OTHER_CODE)),
                                 FileField.of(SUBJECT, Translated.of("table.field.subject"), List.of(SUBJECT::equals)),
                                 FileField.of(
                                         ARCHIVED, Translated.of("table.field.archived"), List.of(ARCHIVED::equals))))

@@ -1,7 +1,5 @@
 package com.jitrace.app.passport.writing;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -20,10 +18,12 @@ import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Language;

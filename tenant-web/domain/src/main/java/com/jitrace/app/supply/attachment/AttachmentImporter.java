@@ -1,27 +1,27 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.table.RowMark;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.TableKind;
-import java.util.Set;
-import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.table.ListOutcome;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.table.FieldFault;
-import java.util.ArrayList;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.table.Table;
 import com.jitrace.app.table.Header;
-import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnreadableTable;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 
 /** Attaches the files of a ZIP file to what the rows of a sheet name. */
 @ApplicationScoped
@@ -33,7 +33,8 @@ public class AttachmentImporter implements Importer {
     private static final String PARTY = "party";
     private static final String FILE_KIND = "kind";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("file", Header.FILE, Header.CERTIFICATE, Header.PICTURES).required(),
+            FileField.of("file", Header.FILE, Header.CERTIFICATE, Header.PICTURES)
+                    .required(),
             FileField.of("kind", Header.TYPE),
             FileField.of("code", Header.CODE, Header.SERIAL, Header.OTHER_CODE),
             FileField.of("gtin", Header.GTIN),
@@ -47,7 +48,8 @@ public class AttachmentImporter implements Importer {
     private final AttachmentWriter writer;
 
     @Inject
-    AttachmentImporter(UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+    AttachmentImporter(
+            UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.planner = planner;
@@ -89,7 +91,8 @@ public class AttachmentImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) throws UnreadableTable {
-        AttachmentScope scope = access.find(check.options().text(PARTY)).orElseThrow(() -> new UnreadableTable("attachment.no-brand"));
+        AttachmentScope scope =
+                access.find(check.options().text(PARTY)).orElseThrow(() -> new UnreadableTable("attachment.no-brand"));
         FileArchive archive = FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION));
         List<AttachmentRequest> requests = new ArrayList<>();
         for (FieldRow row : check.wholeRows()) {
@@ -98,16 +101,22 @@ public class AttachmentImporter implements Importer {
                 continue;
             }
             switch (archive.find(row.text("file"))) {
-                case FileArchive.Found file -> requests.add(request(row, file, check.options().text(FILE_KIND)));
-                case FileArchive.Missing missing -> check.fault(new FieldFault(row.line(), "file", missing.why()).withCode(missing.code()));
+                case FileArchive.Found file ->
+                    requests.add(request(row, file, check.options().text(FILE_KIND)));
+                case FileArchive.Missing missing ->
+                    check.fault(new FieldFault(row.line(), "file", missing.why()).withCode(missing.code()));
             }
         }
         AttachmentPlan plan = planner.plan(scope, requests);
         plan.faults().forEach(check::fault);
-        plan.drafts().forEach(draft -> check.row(
-                draft.request().line(), draft.isNew() ? RowChange.RowEffect.ADD : RowChange.RowEffect.KEEP, () -> describe(scope, draft)));
+        plan.drafts()
+                .forEach(draft -> check.row(
+                        draft.request().line(),
+                        draft.isNew() ? RowChange.RowEffect.ADD : RowChange.RowEffect.KEEP,
+                        () -> describe(scope, draft)));
         return run -> {
-            // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds none
+            // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds
+            // none
             ListOutcome outcome = writer.write(plan);
             return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> outcome));
         };

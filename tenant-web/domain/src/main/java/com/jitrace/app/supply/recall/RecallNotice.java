@@ -41,7 +41,9 @@ public record RecallNotice(String reason, String remedy, Map<String, RecallNotic
 
     /** What this reader reads. */
     public RecallNotice in(Texts reader) {
-        return reader.pick(translations.keySet(), reason + remedy).map(translations::get).orElse(this);
+        return reader.pick(translations.keySet(), reason + remedy)
+                .map(translations::get)
+                .orElse(this);
     }
 
     /** With the further languages in which the brand has stored both sentences. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
@@ -33,7 +33,11 @@ final class CheckingFile {
     private final List<FieldFault> faults = new ArrayList<>();
 
     CheckingFile(
-            RecordFile file, Optional<Assignment> assignment, Map<String, Code> codes, Map<Code, IssuedItem> located, FileArchive archive) {
+            RecordFile file,
+            Optional<Assignment> assignment,
+            Map<String, Code> codes,
+            Map<Code, IssuedItem> located,
+            FileArchive archive) {
         this.archive = archive;
         this.codes = codes;
         this.file = file;
@@ -64,9 +68,16 @@ final class CheckingFile {
         RecordCheck.Typed typed = file.typed(row);
         if (archive.wasSent() && !typed.certificate().isEmpty()) {
             switch (archive.find(typed.certificate())) {
-                case FileArchive.Found found -> typed = new RecordCheck.Typed(typed.serial(), found.hash(), typed.values());
+                case FileArchive.Found found ->
+                    typed = new RecordCheck.Typed(typed.serial(), found.hash(), typed.values());
                 case FileArchive.Missing missing -> {
-                    faults.add(new FieldFault(number, "certificate", missing.why(), RecordProblem.CERTIFICATE_FORM.name(), typed.certificate(), ""));
+                    faults.add(new FieldFault(
+                            number,
+                            "certificate",
+                            missing.why(),
+                            RecordProblem.CERTIFICATE_FORM.name(),
+                            typed.certificate(),
+                            ""));
                     return;
                 }
             }

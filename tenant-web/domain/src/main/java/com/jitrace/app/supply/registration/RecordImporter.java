@@ -1,11 +1,8 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.PlaceOption;
@@ -19,8 +16,11 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.ItemNumbers;
@@ -148,7 +148,8 @@ public class RecordImporter implements Importer {
     public Writer check(FileCheck check) throws UnreadableTable {
         Table table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
-        RecordFile file = RecordFile.of(table.withRows(rows).withHeader(IntStream.range(0, table.header().size())
+        RecordFile file = RecordFile.of(table.withRows(rows)
+                .withHeader(IntStream.range(0, table.header().size())
                         .mapToObj(check.file()::fieldOf)
                         .toList()));
         Optional<IssuedItem> first = firstItem(file);
@@ -162,11 +163,13 @@ public class RecordImporter implements Importer {
                         file,
                         assignment,
                         codes,
-                        commissioning.locate(unitOfWork.user().organisation(), codes.values()), FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)))
+                        commissioning.locate(unitOfWork.user().organisation(), codes.values()),
+                        FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
-        List<CheckingFile.Good> meant =
-                result.good().stream().filter(row -> !check.hasFault(row.line())).toList();
+        List<CheckingFile.Good> meant = result.good().stream()
+                .filter(row -> !check.hasFault(row.line()))
+                .toList();
         // a restarted job finds its own records
         List<CheckingFile.Good> good = check.isInJob() ? meant : unregistered(meant, check);
         List<CheckingFile.Good> taken =

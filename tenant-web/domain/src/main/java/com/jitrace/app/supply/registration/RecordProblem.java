@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.registration;
 
-import java.util.stream.Stream;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Sentence;
+import java.util.stream.Stream;
 
 /** The codes of faults in a part's record. The last four are deviations of the part, which can be recorded on request. */
 public enum RecordProblem {

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.table.NamedChoices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -9,6 +8,7 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -37,7 +37,8 @@ class CatalogueFileTest {
                 () -> APPLICATION
                         .the(ImportingAtOnce.class)
                         .dryRun(
-                                new ImportingAtOnce.FileRequest(CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
+                                new ImportingAtOnce.FileRequest(
+                                        CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
                                 own.getBytes(StandardCharsets.UTF_8),
                                 new FileCheck.Window(0, 10)));
     }

@@ -20,7 +20,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -180,7 +179,9 @@ public class ItemServlet extends HttpServlet {
                         Optional.ofNullable(request.getParameter("lang"))
                                 .map(tag -> Locale.forLanguageTag(tag.replace('_', '-')))
                                 .stream(),
-                        Language.acceptedTags(header(request, "Accept-Language")).filter(tag -> !tag.equals("*")).map(Locale::forLanguageTag))
+                        Language.acceptedTags(header(request, "Accept-Language"))
+                                .filter(tag -> !tag.equals("*"))
+                                .map(Locale::forLanguageTag))
                 .toList();
     }
 

@@ -36,7 +36,8 @@ public final class ProductSection {
     public @Nullable String language() {
         return wording.verdict()
                 .productAsReleased()
-                .flatMap(sheet -> wording.text().pick(sheet.translations().keySet(), sheet.name() + sheet.description()))
+                .flatMap(
+                        sheet -> wording.text().pick(sheet.translations().keySet(), sheet.name() + sheet.description()))
                 .orElse(null);
     }
 

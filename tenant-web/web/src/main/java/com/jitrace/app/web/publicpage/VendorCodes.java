@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.consumer.verification.PublicSerials;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,7 +60,10 @@ public class VendorCodes {
     public Optional<String> redirect(ServedDomain domain, String rawPath, @Nullable String query) {
         // the syntax of Digital Links lets a vendor put a path of its own before the GTIN
         int gtin = rawPath.indexOf("/01/");
-        if (gtin > 0 && LabelText.printed("https://" + domain.name() + rawPath).filter(PrintedSerial::hasGtin).isPresent()) {
+        if (gtin > 0
+                && LabelText.printed("https://" + domain.name() + rawPath)
+                        .filter(PrintedSerial::hasGtin)
+                        .isPresent()) {
             return Optional.of(rawPath.substring(gtin) + (query == null ? "" : "?" + query));
         }
         List<String> texts =

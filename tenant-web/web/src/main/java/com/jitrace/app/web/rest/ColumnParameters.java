@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.table.NamedChoices;
-import java.util.List;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.table.NamedChoices;
 import jakarta.ws.rs.QueryParam;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The parameters by which a program answers the questions about a file's columns. Each can be repeated. */
@@ -14,7 +14,9 @@ public class ColumnParameters {
     private List<String> ignored = List.of();
 
     @QueryParam("column")
-    @Parameter(description = "A field and the header of its column, like serial:Label; it is remembered for files with the same header")
+    @Parameter(
+            description =
+                    "A field and the header of its column, like serial:Label; it is remembered for files with the same header")
     private List<String> matched = List.of();
 
     @QueryParam("accept")
@@ -22,7 +24,9 @@ public class ColumnParameters {
     private List<String> accepted = List.of();
 
     @QueryParam("skip")
-    @Parameter(description = "The header of a column that marks rows to leave out; in movements and part records they are faults")
+    @Parameter(
+            description =
+                    "The header of a column that marks rows to leave out; in movements and part records they are faults")
     private List<String> skipped = List.of();
 
     public NamedChoices choices() {

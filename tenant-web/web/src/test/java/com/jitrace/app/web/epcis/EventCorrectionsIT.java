@@ -52,7 +52,9 @@ class EventCorrectionsIT extends TabletTrade {
 
     private static JsonObjectBuilder inLot(String lot, String expires, String... epcs) {
         return step("commissioning", epcs)
-                .add("ilmd", JsonFactory.object().add("cbvmda:lotNumber", lot).add("cbvmda:itemExpirationDate", expires));
+                .add(
+                        "ilmd",
+                        JsonFactory.object().add("cbvmda:lotNumber", lot).add("cbvmda:itemExpirationDate", expires));
     }
 
     private static String lot(String label) {

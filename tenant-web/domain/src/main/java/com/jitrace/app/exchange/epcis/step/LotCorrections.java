@@ -1,22 +1,22 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import com.jitrace.app.goods.lot.Lots;
-import java.util.List;
-import java.util.LinkedHashSet;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.goods.code.IssuedItem;
-import java.util.HashSet;
-import java.util.HashMap;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import java.util.stream.Collectors;
-import java.util.Collection;
+import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the commissionings that replace one which is declared wrong, and give its released items another lot. The items then change their lot wherever
@@ -59,13 +59,18 @@ final class LotCorrections {
             return false;
         }
         Map<Integer, Boolean> found = new HashMap<>();
-        for (int place : items.stream().flatMap(item -> Stream.ofNullable(commissionings.get(item))).collect(Collectors.toSet())) {
+        for (int place : items.stream()
+                .flatMap(item -> Stream.ofNullable(commissionings.get(item)))
+                .collect(Collectors.toSet())) {
             KeptEvent kept = Objects.requireNonNull(events.get(place));
             EpcisEvent right = kept.event();
             boolean belongs = inThisDocument
                     || right.time() == wrong.time()
                     || wrong.texts("errorDeclaration/correctiveEventIDs").contains(kept.id());
-            if (!belongs || lot(right).isEmpty() || !items(right).stream().allMatch(this::isOwnAndReleased) || !items.containsAll(items(right))) {
+            if (!belongs
+                    || lot(right).isEmpty()
+                    || !items(right).stream().allMatch(this::isOwnAndReleased)
+                    || !items.containsAll(items(right))) {
                 return false;
             }
             found.put(place, !lot(right).equalsIgnoreCase(lot(wrong)));

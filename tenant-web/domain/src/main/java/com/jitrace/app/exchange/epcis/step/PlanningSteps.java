@@ -1,16 +1,16 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.exchange.epcis.store.EventStore;
-import java.time.Duration;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.store.CapturedEntries;
+import com.jitrace.app.exchange.epcis.store.EventStore;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,10 @@ public class PlanningSteps {
         for (int place : outline.placesByTime()) {
             KeptEvent event = Objects.requireNonNull(events.get(place));
             EventMapping mapping = new EventMapping(
-                    place, event.event(), context, Optional.ofNullable(backlog.rests().get(event.key())));
+                    place,
+                    event.event(),
+                    context,
+                    Optional.ofNullable(backlog.rests().get(event.key())));
             if (!lots.map(mapping)) {
                 mapping.map();
             }
@@ -101,8 +104,13 @@ public class PlanningSteps {
     private List<KeptEvent> earlierDeclarations(MappingContext context, DocumentOutline outline) {
         return outline.commissioned.isEmpty()
                 ? List.of()
-                : unitOfWork.readDatabaseOf(context.self(), session -> new EventStore(session)
-                        .declarations("commissioning", context.now() - CORRECTED_WITHIN.toMillis(), DECLARATIONS_MAX));
+                : unitOfWork.readDatabaseOf(
+                        context.self(),
+                        session -> new EventStore(session)
+                                .declarations(
+                                        "commissioning",
+                                        context.now() - CORRECTED_WITHIN.toMillis(),
+                                        DECLARATIONS_MAX));
     }
 
     /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.goods.code.Code;
@@ -11,6 +10,7 @@ import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.Recorded;

@@ -156,7 +156,9 @@ final class StepBuilder {
                                 numbers("po").toList(),
                                 numbers("desadv").findFirst().orElse(""))
                         : DespatchAdvice.NONE,
-                kind == Act.RELEASE || (kind == Act.CORRECT && other.startsWith(EventStep.TO_LOT)) ? event.masterData("itemExpirationDate") : "",
+                kind == Act.RELEASE || (kind == Act.CORRECT && other.startsWith(EventStep.TO_LOT))
+                        ? event.masterData("itemExpirationDate")
+                        : "",
                 event.declaresError() || (kind == Act.PACK && mapping.isLenient()) ? Map.of() : event.packValues(),
                 mapping.isLenient(),
                 context.isForPartner(event, kind, first));

@@ -121,10 +121,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
         boolean unclear = check.isUnclear(column);
         boolean skips = file.choices().has(column, ColumnChoices.Answer.SKIP_ROWS);
         String meaning = skips ? texts.say("table.answer.SKIP_ROWS") : label(present);
-        List<SelectItem> meanings =
-                new ArrayList<>(List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
+        List<SelectItem> meanings = new ArrayList<>(
+                List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
         check.offer(column)
-                .ifPresent(answer -> meanings.add(new SelectItem(ANSWER + answer, texts.say("table.answer." + answer))));
+                .ifPresent(
+                        answer -> meanings.add(new SelectItem(ANSWER + answer, texts.say("table.answer." + answer))));
         if (unclear || skips || !present.isEmpty()) {
             meanings.add(new SelectItem(NOT_USED, label("")));
         }

@@ -1,43 +1,43 @@
 package com.jitrace.app.web.rest.attachment;
 
-import java.util.stream.Stream;
-import com.jitrace.app.web.rest.Slice;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import jakarta.ws.rs.core.Response;
-import com.jitrace.app.web.rest.Requests;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.ws.rs.POST;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.rest.ListAnswer;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
-import com.jitrace.app.web.rest.ColumnParameters;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.Consumes;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.supply.attachment.AttachmentService;
-import com.jitrace.app.supply.attachment.AttachmentRequest;
-import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.supply.attachment.AttachmentImporter;
-import com.jitrace.app.supply.attachment.AttachmentAccess;
-import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.organisation.account.Allowed;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.PathParam;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.supply.attachment.AttachmentAccess;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentRequest;
+import com.jitrace.app.supply.attachment.AttachmentService;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import com.jitrace.app.web.rest.ColumnParameters;
+import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Files on items, lots and heats. */
 @Path("attachments")
@@ -53,14 +53,28 @@ public class AttachmentsResource {
             @Schema(description = "From POST /partfiles") String sha256,
             @Schema(description = "Of the file") Optional<String> name,
             @Schema(description = "Up to 1,000") Optional<List<String>> codes,
-            @Schema(description = "The lot in the supplier's records of parts") Optional<String> heat,
-            @Schema(description = "For the brand: the party or name of the heat's maker") Optional<String> supplier,
+
+            @Schema(description = "The lot in the supplier's records of parts")
+            Optional<String> heat,
+
+            @Schema(description = "For the brand: the party or name of the heat's maker")
+            Optional<String> supplier,
+
             Optional<String> lot,
-            @Schema(description = "If several products have a lot with this label") Optional<String> gtin,
-            @Schema(description = AttachmentParameters.PARTY) Optional<String> party) {}
+
+            @Schema(description = "If several products have a lot with this label")
+            Optional<String> gtin,
+
+            @Schema(description = AttachmentParameters.PARTY)
+            Optional<String> party) {}
 
     public record AttachmentKindAnswer(
-            String id, String label, String brand, @Schema(description = "The organisation's own party for this brand") String party) {}
+            String id,
+            String label,
+            String brand,
+
+            @Schema(description = "The organisation's own party for this brand")
+            String party) {}
 
     @Inject
     private AttachmentService attachmentService;
@@ -82,8 +96,14 @@ public class AttachmentsResource {
             description = "Newest first, with the withdrawn ones. A supplier gets those that it attached.")
     @APIResponseSchema(value = AttachmentAnswer[].class, responseCode = "200")
     public Response list(
-            @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentParameters.PARTY) String party, @BeanParam Slice slice) {
-        return slice.list(ROWS_MAX, offset -> attachmentReader.page(party, ListQuery.skipping(offset).upTo(ROWS_MAX)).rows(), AttachmentAnswer::of);
+            @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentParameters.PARTY) String party,
+            @BeanParam Slice slice) {
+        return slice.list(
+                ROWS_MAX,
+                offset -> attachmentReader
+                        .page(party, ListQuery.skipping(offset).upTo(ROWS_MAX))
+                        .rows(),
+                AttachmentAnswer::of);
     }
 
     @GET
@@ -92,17 +112,27 @@ public class AttachmentsResource {
     public List<AttachmentKindAnswer> kinds() {
         return access.scopes().stream()
                 .flatMap(scope -> scope.kinds().open().stream()
-                        .map(id -> new AttachmentKindAnswer(id, scope.kinds().label(id).english(), scope.brandName(), scope.party().id())))
+                        .map(id -> new AttachmentKindAnswer(
+                                id,
+                                scope.kinds().label(id).english(),
+                                scope.brandName(),
+                                scope.party().id())))
                 .toList();
     }
 
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "attachFile", summary = "Attach a file to items, a lot or a heat", description = "A repetition adds nothing.")
+    @Operation(
+            operationId = "attachFile",
+            summary = "Attach a file to items, a lot or a heat",
+            description = "A repetition adds nothing.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response attach(AttachmentBody body) {
-        if (Stream.of(body.codes(), body.heat(), body.lot()).filter(Optional::isPresent).count() > 1) {
+        if (Stream.of(body.codes(), body.heat(), body.lot())
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
             return ListAnswer.of(ListOutcome.NotStored.of("codes", "attachment.no-subject"));
         }
         return ListAnswer.of(attachmentService.attach(
@@ -130,8 +160,12 @@ public class AttachmentsResource {
             description = "The columns are file, kind, code, heat, supplier, lot and gtin.")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
-            @BeanParam AttachmentParameters said, @BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(importing.take(columns.in(AttachmentImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
+            @BeanParam AttachmentParameters said,
+            @BeanParam ArchiveParameter archive,
+            @BeanParam ColumnParameters columns,
+            byte[] file) {
+        return ListAnswer.of(importing.take(
+                columns.in(AttachmentImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
     }
 
     @DELETE

@@ -1,8 +1,5 @@
 package com.jitrace.app.web.rest.dryrun;
 
-import com.jitrace.app.web.rest.attachment.AttachmentParameters;
-import com.jitrace.app.supply.attachment.AttachmentImporter;
-import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
 import com.jitrace.app.goods.catalogue.TranslationImporter;
@@ -20,9 +17,12 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.passport.writing.PassportImporter;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.attachment.AttachmentParameters;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
 import com.jitrace.app.web.rest.code.SerialParameters;
 import com.jitrace.app.web.rest.label.LabelOptions;
@@ -180,7 +180,10 @@ public class DryRunsResource {
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryAttachmentFile", summary = "Try a sheet of files")
     public DryRunAnswer attachments(
-            @BeanParam AttachmentParameters said, @BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
+            @BeanParam AttachmentParameters said,
+            @BeanParam ArchiveParameter archive,
+            @BeanParam ColumnParameters columns,
+            byte[] file) {
         return answer(columns.in(AttachmentImporter.KIND, archive.in(said.options())), file);
     }
 

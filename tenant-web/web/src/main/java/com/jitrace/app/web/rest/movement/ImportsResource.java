@@ -1,9 +1,5 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.web.rest.ColumnParameters;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.ArchiveParameter;
-import java.time.ZoneId;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.account.Allowed;
@@ -15,12 +11,15 @@ import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -31,6 +30,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.net.URI;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,8 +103,12 @@ public class ImportsResource {
             @BeanParam ColumnParameters columns,
             byte[] file) {
         ZoneId known = WrittenTime.zone(zone == null ? "" : zone)
-                .orElseThrow(() -> Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
-        ImportOutcome outcome = importing.read(archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)), file, columns.choices());
+                .orElseThrow(() ->
+                        Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
+        ImportOutcome outcome = importing.read(
+                archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)),
+                file,
+                columns.choices());
         return outcome instanceof ImportOutcome.Preview run
                 ? Response.created(address(run.file().id()))
                         .entity(ImportDryRun.of(run))

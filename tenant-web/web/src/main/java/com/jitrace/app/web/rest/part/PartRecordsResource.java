@@ -1,8 +1,5 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.web.rest.ColumnParameters;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -19,6 +16,8 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.PlaceFields;
@@ -27,6 +26,7 @@ import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

@@ -40,7 +40,8 @@ public class HooksResource {
         "application/x-sap.idoc",
         "text/csv",
         "application/octet-stream",
-        Requests.WORKBOOK, Requests.BINARY_WORKBOOK
+        Requests.WORKBOOK,
+        Requests.BINARY_WORKBOOK
     })
     @Operation(
             operationId = "callHook",

@@ -1,27 +1,28 @@
 package com.jitrace.app.web.rest.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import com.jitrace.app.web.testing.Reply;
-import java.util.Map;
+
 import com.jitrace.app.goods.lot.LotImporter;
-import java.util.List;
-import java.util.stream.IntStream;
-import com.jitrace.app.organisation.importing.ImportingFiles;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.table.Corrections;
-import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.web.testing.Body;
-import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.Corrections;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingSupplier;
 
 /** The questions about a file's values and their answers, judged by what is stored. */
@@ -54,27 +55,40 @@ class FileValuesIT {
         Reply asked = ADMIN.csv(adoptions, "Serial No.,Sticker", "1,K7Q2M9", "2,P3Z8W5");
         assertThat(asked.faults()).containsExactly("table.column-unclear");
         assertThat(asked.text()).contains("column=serial:Sticker", "ignore=Sticker");
-        assertThat(ADMIN.csv(adoptions + "&column=serial:Tag", "Serial No.,Sticker", "1,K7Q2M9").faults())
+        assertThat(ADMIN.csv(adoptions + "&column=serial:Tag", "Serial No.,Sticker", "1,K7Q2M9")
+                        .faults())
                 .containsExactly("table.match-bad");
 
-        ADMIN.csv(adoptions + "&column=serial:Sticker", "Serial No.,Sticker", "1,K7Q2M9").expect(200);
-        assertThat(ADMIN.csv(adoptions, "Serial No.,Sticker", "1,P3Z8W5").expect(200).text()).contains("table.as-before");
+        ADMIN.csv(adoptions + "&column=serial:Sticker", "Serial No.,Sticker", "1,K7Q2M9")
+                .expect(200);
+        assertThat(ADMIN.csv(adoptions, "Serial No.,Sticker", "1,P3Z8W5")
+                        .expect(200)
+                        .text())
+                .contains("table.as-before");
 
         assertThat(Stream.of("K7Q2M9", "P3Z8W5", "1").filter(this::isAdopted)).containsExactly("K7Q2M9", "P3Z8W5");
         TestBrand other = TestBrand.shared();
-        assertThat(other.admin.csv("adoptions/imports?gtin=" + other.gtin("Pot"), "Serial No.,Sticker", "1,K7Q2M9").faults())
+        assertThat(other.admin
+                        .csv("adoptions/imports?gtin=" + other.gtin("Pot"), "Serial No.,Sticker", "1,K7Q2M9")
+                        .faults())
                 .containsExactly("table.column-unclear");
     }
 
     @Test
     void aDoubtedSerialIsAdoptedWhenTheSenderMeansIt() {
         assertThat(ADMIN.csv(adoptions, "serial", "A1001-A1003").faults()).containsExactly("table.several");
-        assertThat(ADMIN.csv(adoptions, "serial,结束序列号", "A1001,A1003").faults()).containsExactly("table.column-unclear");
+        assertThat(ADMIN.csv(adoptions, "serial,结束序列号", "A1001,A1003").faults())
+                .containsExactly("table.column-unclear");
         ADMIN.csv(adoptions + "&accept=serial", "serial", "A1001-A1003").expect(200);
-        ADMIN.csv(adoptions, "serial,quantity,link", "B1,2,https://a.example/01/" + gtin + "/21/B1", "B2,2,https://a.example/01/" + gtin + "/21/B2")
+        ADMIN.csv(
+                        adoptions,
+                        "serial,quantity,link",
+                        "B1,2,https://a.example/01/" + gtin + "/21/B1",
+                        "B2,2,https://a.example/01/" + gtin + "/21/B2")
                 .expect(200);
 
-        assertThat(Stream.of("A1001-A1003", "A1001", "B2").filter(this::isAdopted)).containsExactly("A1001-A1003", "B2");
+        assertThat(Stream.of("A1001-A1003", "A1001", "B2").filter(this::isAdopted))
+                .containsExactly("A1001-A1003", "B2");
     }
 
     @Test
@@ -82,11 +96,23 @@ class FileValuesIT {
         Batch jars = BRAND.issued(BRAND.product("Jar"), 1);
         String campaign = BRAND.offerVouchers(jars, "A");
         String path = "campaigns/" + campaign + "/vouchers";
-        String[] file = {"Name,Value,Value Type,Times Used In Total,Status", jars.ref() + "-B,-10.0,percentage,1,Active", jars.ref() + "-C,-10.0,percentage,0,Active"};
+        String[] file = {
+            "Name,Value,Value Type,Times Used In Total,Status",
+            jars.ref() + "-B,-10.0,percentage,1,Active",
+            jars.ref() + "-C,-10.0,percentage,0,Active"
+        };
 
         assertThat(ADMIN.csv(path, file).expect(422).text()).contains("skip=Times Used In Total");
-        assertThat(ADMIN.csv(path + "?skip=Times+Used+In+Total", file).expect(200).object().getInt("added")).isOne();
-        assertThat(ADMIN.csv(path, "Discount,Code", "10%," + jars.ref() + "-C").expect(200).object().getInt("added")).isZero();
+        assertThat(ADMIN.csv(path + "?skip=Times+Used+In+Total", file)
+                        .expect(200)
+                        .object()
+                        .getInt("added"))
+                .isOne();
+        assertThat(ADMIN.csv(path, "Discount,Code", "10%," + jars.ref() + "-C")
+                        .expect(200)
+                        .object()
+                        .getInt("added"))
+                .isZero();
     }
 
     @Test
@@ -101,14 +127,20 @@ class FileValuesIT {
 
         String second = upload(header + ",P2,held");
         String voided = upload(header + ",P3,void");
-        assertThat(asAdmin(() -> files.commit(second, ImportOptions.NONE, 9))).isInstanceOf(ImportOutcome.Receipt.class);
-        assertThat(asAdmin(() -> files.commit(voided, ImportOptions.NONE, 9))).isInstanceOf(ImportOutcome.Refused.class);
+        assertThat(asAdmin(() -> files.commit(second, ImportOptions.NONE, 9)))
+                .isInstanceOf(ImportOutcome.Receipt.class);
+        assertThat(asAdmin(() -> files.commit(voided, ImportOptions.NONE, 9)))
+                .isInstanceOf(ImportOutcome.Refused.class);
         assertThat(ADMIN.csv("lots/imports", header + ",P4,held").faults()).containsExactly("table.column-unclear");
-        assertThat(ADMIN.list("lots?q=" + gtin)).map(lot -> lot.getString("lot")).containsExactlyInAnyOrder("P1", "P2");
+        assertThat(ADMIN.list("lots?q=" + gtin))
+                .map(lot -> lot.getString("lot"))
+                .containsExactlyInAnyOrder("P1", "P2");
     }
 
     private static String upload(String lots) {
-        return asAdmin(() -> APPLICATION.the(ImportingFiles.class).upload(LotImporter.KIND, lots.getBytes(StandardCharsets.UTF_8), ImportOptions.NONE));
+        return asAdmin(() -> APPLICATION
+                .the(ImportingFiles.class)
+                .upload(LotImporter.KIND, lots.getBytes(StandardCharsets.UTF_8), ImportOptions.NONE));
     }
 
     private static <T> T asAdmin(ThrowingSupplier<T> work) {
@@ -132,11 +164,17 @@ class FileValuesIT {
             row.formatted(tea.code(5), gtin, "71,,1,")
         };
 
-        assertThat(faults("ship", file)).containsExactly("3 STATUS", "4 STATUS", "5 STATUS", "6 OTHER_LOT", "7 OTHER_GTIN");
+        assertThat(faults("ship", file))
+                .containsExactly("3 STATUS", "4 STATUS", "5 STATUS", "6 OTHER_LOT", "7 OTHER_GTIN");
         assertThat(faults("ship&ignore=%E6%89%B9%E5%8F%B7", file)).doesNotContain("6 OTHER_LOT");
-        ADMIN.record("imports/" + ADMIN.csv("imports?act=ship", file).object().getString("id") + "/commits", Body.of("leaveOut", true));
-        assertThat(IntStream.range(0, 6).filter(item -> tea.acts(item).contains("ship"))).containsExactly(0);
-        assertThat(ADMIN.csv("imports?act=ship", "code,to,qty", tea.code(1) + ",C071,5").text()).contains("table.quantity-larger");
+        ADMIN.record(
+                "imports/" + ADMIN.csv("imports?act=ship", file).object().getString("id") + "/commits",
+                Body.of("leaveOut", true));
+        assertThat(IntStream.range(0, 6).filter(item -> tea.acts(item).contains("ship")))
+                .containsExactly(0);
+        assertThat(ADMIN.csv("imports?act=ship", "code,to,qty", tea.code(1) + ",C071,5")
+                        .text())
+                .contains("table.quantity-larger");
         assertThat(ADMIN.csv("imports?act=ship", "code", tea.code(1)).text()).contains("no column for the receiver");
     }
 
@@ -146,11 +184,20 @@ class FileValuesIT {
         adopt(gtin, "AB100", "AB101", "AB102", "AB103", "X/7");
         adopt(other, "AB103");
 
-        assertThat(faults("release", "code", "ＡＢ１００", "SN: AB101", "\\000026https://a.example/01/" + gtin + "/21/AB102", "'X/7"))
+        assertThat(faults(
+                        "release",
+                        "code",
+                        "ＡＢ１００",
+                        "SN: AB101",
+                        "\\000026https://a.example/01/" + gtin + "/21/AB102",
+                        "'X/7"))
                 .isEmpty();
         assertThat(ADMIN.csv("imports?act=release", "serial", "ab100", "AB999").rows("faults"))
-                .map(fault -> fault.getString("suggestion") + ": " + fault.getString("problem").split("\\.", 2)[0])
-                .containsExactly("AB100: Capitals count in a serial", ": No code or adopted serial that you may use is written like this");
+                .map(fault -> fault.getString("suggestion") + ": "
+                        + fault.getString("problem").split("\\.", 2)[0])
+                .containsExactly(
+                        "AB100: Capitals count in a serial",
+                        ": No code or adopted serial that you may use is written like this");
         assertThat(faults("release", "gtin,serial", other + ",AB103", other + ",AB100", ",AB103"))
                 .containsExactly("3 OTHER_GTIN", "4 CODE_AMBIGUOUS");
         ApiClient.VISITOR.get("items/" + gtin + "/X%2F7").expect(200);
@@ -164,12 +211,17 @@ class FileValuesIT {
                 "Mug,mug,Draft,upc:036000291452; ean:" + gtin.substring(1) + ",-2",
                 "Cup,cup,Active,asin:B00005N5PF,1"));
         assertThat(ADMIN.get("products?gtin=" + gtin).text()).contains("\"Mug\"");
-        assertThat(ADMIN.csv("products", "Title,URL handle,Variant Barcodes", "Mug,mug,").text()).contains("has a barcode");
+        assertThat(ADMIN.csv("products", "Title,URL handle,Variant Barcodes", "Mug,mug,")
+                        .text())
+                .contains("has a barcode");
     }
 
     @Test
     void aBinaryWorkbookIsTakenByItsMediaType() {
-        ADMIN.upload(adoptions, "application/vnd.ms-excel", TestSheets.binaryWorkbook(List.of(List.of("产品序列号"), List.of("770012")), "[0-9]+"))
+        ADMIN.upload(
+                        adoptions,
+                        "application/vnd.ms-excel",
+                        TestSheets.binaryWorkbook(List.of(List.of("产品序列号"), List.of("770012")), "[0-9]+"))
                 .expect(200);
         assertThat(isAdopted("770012")).isTrue();
     }

@@ -1,41 +1,42 @@
 package com.jitrace.app.web.rest.importing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.table.ValueKind;
-import com.jitrace.app.web.console.list.TestListExport;
-import com.jitrace.app.testing.TestApplication;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import com.jitrace.app.table.SheetFormat;
-import java.util.Set;
-import com.jitrace.app.table.RowMark;
-import com.jitrace.app.organisation.importing.RowChange;
-import java.util.Objects;
-import com.jitrace.app.table.NamedChoices;
-import java.util.Map;
-import com.jitrace.app.table.ListOutcome;
-import java.util.List;
-import java.util.stream.IntStream;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
-import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.table.FileField;
-import com.jitrace.app.organisation.importing.FileCheck;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.util.function.BiFunction;
-import java.util.ArrayList;
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SheetFormat;
+import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.console.list.TestListExport;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.spi.BeanManager;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 
 /** What each import owes to the values of a file. An importer joins by its sample in {@link ImportSamples}, and fails here without one. */
 class ImportContractIT {
@@ -60,8 +61,7 @@ class ImportContractIT {
         return APPLICATION.the(BeanManager.class).createInstance().select(Importer.class, Any.Literal.INSTANCE).stream()
                 .sorted(Comparator.comparing(Importer::kind))
                 .map(importer -> dynamicContainer(
-                        importer.kind(),
-                        Stream.of(importer).map(Contract::new).flatMap(Contract::tests)));
+                        importer.kind(), Stream.of(importer).map(Contract::new).flatMap(Contract::tests)));
     }
 
     private static final class Contract {
@@ -104,7 +104,8 @@ class ImportContractIT {
         }
 
         private List<String> line(String first) {
-            List<String> cells = new ArrayList<>(Collections.nCopies(sample.rows().getFirst().size(), ""));
+            List<String> cells =
+                    new ArrayList<>(Collections.nCopies(sample.rows().getFirst().size(), ""));
             cells.set(0, first);
             return cells;
         }
@@ -113,22 +114,26 @@ class ImportContractIT {
             for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE)) {
                 assertAsPlain(check(changed(column, (row, cell) -> cell.isEmpty() ? "" : "'" + cell)), column);
             }
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+            for (int column :
+                    columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
                 assertAsPlain(check(changed(column, (row, cell) -> inFullWidth(cell))), column);
             }
         }
 
         private void damages() {
-            for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
+            for (int column :
+                    columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.REFERENCE, ValueKind.CODE)) {
                 for (String cell : List.of("8.61357E+19", "86135729044183600000")) {
                     List<List<String>> rows = changed(column, (row, old) -> row == 2 ? cell : old);
                     FileCheck check = check(TestSheets.binaryWorkbook(rows, "[0-9]{20}"), NamedChoices.NONE);
                     assertThat(check.shown().toString()).as("column " + column).doesNotContain("61357");
-                    assertThat(check.isGood() && check.notes().equals(plain.notes())).isFalse();
+                    assertThat(check.isGood() && check.notes().equals(plain.notes()))
+                            .isFalse();
                 }
             }
             for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.IDENTIFIER, ValueKind.CODE)) {
-                assertThat(check(changed(column, (row, cell) -> row == 2 ? "A1001, A1002" : cell)).faultyRows())
+                assertThat(check(changed(column, (row, cell) -> row == 2 ? "A1001, A1002" : cell))
+                                .faultyRows())
                         .as("column " + column)
                         .contains(2);
             }
@@ -137,8 +142,12 @@ class ImportContractIT {
         private void rivals() {
             for (int column : columns(ValueKind.NEW_IDENTIFIER, ValueKind.CODE, ValueKind.DAY, ValueKind.PLACE)) {
                 List<List<String>> rows = changed(column, (row, cell) -> String.valueOf(row));
-                FileCheck check = check(with(rows, List.of(
-                        field(column).label().chinese(), sample.rows().get(1).get(column), sample.rows().get(2).get(column))));
+                FileCheck check = check(with(
+                        rows,
+                        List.of(
+                                field(column).label().chinese(),
+                                sample.rows().get(1).get(column),
+                                sample.rows().get(2).get(column))));
                 if (check.isGood()) {
                     assertAsPlain(check, column);
                 }
@@ -148,7 +157,9 @@ class ImportContractIT {
         private void marks() {
             Set<RowMark> marks = importer.marks(plain.file(), sample.options());
             assertThat(marks).containsAnyOf(RowMark.VOIDED, RowMark.NEGATIVE);
-            for (String marking : marks.stream().flatMap(mark -> Objects.requireNonNull(MARKS.get(mark)).stream()).toList()) {
+            for (String marking : marks.stream()
+                    .flatMap(mark -> Objects.requireNonNull(MARKS.get(mark)).stream())
+                    .toList()) {
                 List<String> column = List.of(marking.split("\\|", -1));
                 byte[] file = TestSheets.written(SheetFormat.CSV, with(sample.rows(), column));
                 FileCheck check = check(file, NamedChoices.NONE);
@@ -160,35 +171,51 @@ class ImportContractIT {
         }
 
         private void assertAnswered(FileCheck asked, byte[] file, List<String> header) {
-            assertThat(asked.faults()).singleElement().satisfies(fault -> assertThat(fault.in(Texts.in(Language.ENGLISH)))
-                    .contains("ignore=" + header.getFirst()));
+            assertThat(asked.faults())
+                    .singleElement()
+                    .satisfies(fault ->
+                            assertThat(fault.in(Texts.in(Language.ENGLISH))).contains("ignore=" + header.getFirst()));
             assertAsPlain(check(file, new NamedChoices(List.of(), header, List.of(), List.of())), header);
             FileCheck skipped = check(file, new NamedChoices(List.of(), List.of(), List.of(), header));
-            assertThat(changes(skipped)).as(header.getFirst()).isEqualTo(changes(plain).subList(0, 1));
+            assertThat(changes(skipped))
+                    .as(header.getFirst())
+                    .isEqualTo(changes(plain).subList(0, 1));
         }
 
         /** Exports write the fields' labels as headers. A list's own export is taken from the console's page. */
         private void exports() {
             for (Language language : Language.CONSOLE) {
                 List<List<String>> rows = new ArrayList<>(sample.rows());
-                rows.set(0, IntStream.range(0, rows.getFirst().size())
-                        .mapToObj(column -> field(column).label().in(language))
-                        .toList());
+                rows.set(
+                        0,
+                        IntStream.range(0, rows.getFirst().size())
+                                .mapToObj(column -> field(column).label().in(language))
+                                .toList());
                 assertAsPlain(check(rows), rows.getFirst());
             }
             sample.list().ifPresent(list -> {
                 assertThat(asSender(() -> APPLICATION
                                         .the(ImportingAtOnce.class)
-                                        .take(request(NamedChoices.NONE), TestSheets.written(SheetFormat.CSV, sample.rows()), 2))
+                                        .take(
+                                                request(NamedChoices.NONE),
+                                                TestSheets.written(SheetFormat.CSV, sample.rows()),
+                                                2))
                                 .outcome())
                         .isInstanceOf(ListOutcome.Stored.class);
                 APPLICATION.settleAndPublish();
-                Language.CONSOLE.forEach(language -> Stream.of(SheetFormat.values()).forEach(format -> {
-                    FileCheck back = check(asSender(() -> TestListExport.of(list.facelet(), list.id(), language, format)), NamedChoices.NONE);
-                    assertThat(back.faults()).as(language + " " + format).isEmpty();
-                    assertThat(changes(back)).as(language + " " + format).isEmpty();
-                    assertThat(back.count(RowEffect.KEEP)).isGreaterThanOrEqualTo(2);
-                }));
+                Language.CONSOLE.forEach(language -> Stream.of(SheetFormat.values())
+                        .forEach(format -> {
+                            FileCheck back = check(
+                                    asSender(() -> TestListExport.of(list.facelet(), list.id(), language, format)),
+                                    NamedChoices.NONE);
+                            assertThat(back.faults())
+                                    .as(language + " " + format)
+                                    .isEmpty();
+                            assertThat(changes(back))
+                                    .as(language + " " + format)
+                                    .isEmpty();
+                            assertThat(back.count(RowEffect.KEEP)).isGreaterThanOrEqualTo(2);
+                        }));
             });
         }
 
@@ -207,9 +234,11 @@ class ImportContractIT {
 
         /** @param cells by the number of the row, from 1, and the sample's cell */
         private List<List<String>> changed(int column, BiFunction<Integer, String, String> cells) {
-            List<List<String>> rows = sample.rows().stream().<List<String>>map(ArrayList::new).toList();
+            List<List<String>> rows =
+                    sample.rows().stream().<List<String>>map(ArrayList::new).toList();
             IntStream.range(1, rows.size())
-                    .forEach(row -> rows.get(row).set(column, cells.apply(row, rows.get(row).get(column))));
+                    .forEach(row -> rows.get(row)
+                            .set(column, cells.apply(row, rows.get(row).get(column))));
             return rows;
         }
 
@@ -223,7 +252,9 @@ class ImportContractIT {
         }
 
         private FileCheck check(byte[] file, NamedChoices choices) {
-            return asSender(() -> APPLICATION.the(ImportingAtOnce.class).dryRun(request(choices), file, new FileCheck.Window(0, 100)));
+            return asSender(() -> APPLICATION
+                    .the(ImportingAtOnce.class)
+                    .dryRun(request(choices), file, new FileCheck.Window(0, 100)));
         }
 
         private ImportingAtOnce.FileRequest request(NamedChoices choices) {
@@ -244,7 +275,8 @@ class ImportContractIT {
 
     private static List<List<String>> with(List<List<String>> rows, List<String> column) {
         return IntStream.range(0, rows.size())
-                .mapToObj(row -> Stream.concat(rows.get(row).stream(), Stream.of(column.get(row))).toList())
+                .mapToObj(row -> Stream.concat(rows.get(row).stream(), Stream.of(column.get(row)))
+                        .toList())
                 .toList();
     }
 

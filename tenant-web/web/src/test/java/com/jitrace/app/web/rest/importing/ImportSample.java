@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.importing;
 
-import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.TestBrand;
-import java.util.stream.Stream;
-import java.util.Optional;
+import com.jitrace.app.web.testing.TestPartner;
 import java.util.List;
-import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.account.Role;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A good file of two rows for {@link ImportContractIT}.
@@ -16,7 +16,11 @@ import com.jitrace.app.organisation.account.Role;
  * @param list of the console that exports what the file records
  */
 record ImportSample(
-        TestOrganisation sender, Role role, ImportOptions options, List<List<String>> rows, Optional<ConsoleList> list) {
+        TestOrganisation sender,
+        Role role,
+        ImportOptions options,
+        List<List<String>> rows,
+        Optional<ConsoleList> list) {
 
     /** @param facelet below {@code webapp} */
     record ConsoleList(String facelet, String id) {}

@@ -1,35 +1,35 @@
 package com.jitrace.app.web.rest.importing;
 
-import com.jitrace.app.web.testing.SampleFiles;
-import java.util.Map;
-import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.supply.attachment.AttachmentImporter;
-import java.time.ZoneOffset;
-import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
-import com.jitrace.app.goods.catalogue.TranslationImporter;
-import com.jitrace.app.web.rest.TestSupply;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.organisation.site.SiteImporter;
-import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.adoption.SerialForm;
-import com.jitrace.app.supply.registration.RecordImporter;
-import com.jitrace.app.passport.writing.PassportImporter;
-import com.jitrace.app.governance.tier.PartnerImporter;
-import java.util.Optional;
+import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.catalogue.CatalogueImporter;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.lot.LotImporter;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.packing.LineImporter;
-import jakarta.json.JsonObject;
-import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
-import com.jitrace.app.goods.catalogue.CatalogueImporter;
-import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.goods.printing.WasteImporter;
+import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOptions;
+import com.jitrace.app.organisation.site.SiteImporter;
+import com.jitrace.app.passport.writing.PassportImporter;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
+import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.web.rest.TestSupply;
 import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import jakarta.json.JsonObject;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
 
 /** One sample for each kind of file. A new importer adds its own here. */
 final class ImportSamples {
@@ -47,22 +47,56 @@ final class ImportSamples {
                                 .listedIn("console/products.xhtml", "products");
                     case LotImporter.KIND -> lots(BRAND.gtin("Cream"));
                     case SiteImporter.KIND ->
-                        ImportSample.of(BRAND, NONE, "name,region,city,gln", "@Home,DE-HH,Hamburg,4006381000017", "西湖店,浙江,杭州,")
+                        ImportSample.of(
+                                        BRAND,
+                                        NONE,
+                                        "name,region,city,gln",
+                                        "@Home,DE-HH,Hamburg,4006381000017",
+                                        "西湖店,浙江,杭州,")
                                 .listedIn("console/sites.xhtml", "sites");
                     case PartnerImporter.KIND ->
-                        ImportSample.of(BRAND, NONE, "name,dealer no,places", "North,D100,DE-HH;DE-BY;DE-BE;DE-NW;FR", "南方酒业,007,广东省汕头市")
+                        ImportSample.of(
+                                        BRAND,
+                                        NONE,
+                                        "name,dealer no,places",
+                                        "North,D100,DE-HH;DE-BY;DE-BE;DE-NW;FR",
+                                        "南方酒业,007,广东省汕头市")
                                 .listedIn("console/partners.xhtml", "tiers");
                     case TranslationImporter.KIND ->
-                        ImportSample.of(BRAND, NONE, "language,original,translation", "pt-BR,Keep cool,Manter fresco", "zh-TW,- Thanks,謝謝")
+                        ImportSample.of(
+                                        BRAND,
+                                        NONE,
+                                        "language,original,translation",
+                                        "pt-BR,Keep cool,Manter fresco",
+                                        "zh-TW,- Thanks,謝謝")
                                 .listedIn("WEB-INF/console/phrases.xhtml", "phrases");
                     case SerialImporter.KIND ->
-                        ImportSample.of(BRAND, SerialImporter.options(BRAND.gtin("Kettle"), new SerialForm(true, false)), "serial", "K7Q2M9", "0038815");
+                        ImportSample.of(
+                                BRAND,
+                                SerialImporter.options(BRAND.gtin("Kettle"), new SerialForm(true, false)),
+                                "serial",
+                                "K7Q2M9",
+                                "0038815");
                     case VoucherImporter.KIND ->
-                        ImportSample.of(BRAND, ImportOptions.of(VoucherImporter.CAMPAIGN, BRAND.offerVouchers(issued(), "A")), "voucher", "TEN-4K2A", "0049917");
+                        ImportSample.of(
+                                BRAND,
+                                ImportOptions.of(VoucherImporter.CAMPAIGN, BRAND.offerVouchers(issued(), "A")),
+                                "voucher",
+                                "TEN-4K2A",
+                                "0049917");
                     case CodeOrderImporter.KIND ->
-                        ImportSample.of(BRAND, CodeOrderImporter.options("", "", ""), "gtin,quantity", BRAND.gtin("Red") + ",30", BRAND.gtin("White") + ",40");
+                        ImportSample.of(
+                                BRAND,
+                                CodeOrderImporter.options("", "", ""),
+                                "gtin,quantity",
+                                BRAND.gtin("Red") + ",30",
+                                BRAND.gtin("White") + ",40");
                     case MovementImporter.KIND ->
-                        ofItems(issued(), MovementImporter.options("release", ZoneOffset.UTC), "lot,expires,region", "L100,2038-07-31,DE-HH");
+                        ofItems(
+                                issued(),
+                                MovementImporter.options("release", ZoneOffset.UTC),
+                                "lot,expires,region",
+                                "L100,2038-07-31,DE-HH");
                     case LineImporter.KIND -> ofItems(issued(), NONE, "case,lot", "395060000000000016,L100");
                     case WasteImporter.KIND -> waste(issued());
                     case PassportImporter.KIND -> passports();
@@ -71,7 +105,10 @@ final class ImportSamples {
                         ofItems(
                                 issued(),
                                 AttachmentImporter.options("", "report")
-                                        .with(FileArchive.OPTION, SampleFiles.archive(BRAND.admin, Map.of("a.pdf", SampleFiles.document("a")))),
+                                        .with(
+                                                FileArchive.OPTION,
+                                                SampleFiles.archive(
+                                                        BRAND.admin, Map.of("a.pdf", SampleFiles.document("a")))),
                                 "file",
                                 "a.pdf");
                     default -> null;
@@ -88,7 +125,8 @@ final class ImportSamples {
 
     /** For the last two of four items, with the same cells beside each code. */
     private static ImportSample ofItems(Batch batch, ImportOptions options, String header, String cells) {
-        return ImportSample.of(BRAND, options, "code," + header, batch.code(2) + "," + cells, batch.code(3) + "," + cells);
+        return ImportSample.of(
+                BRAND, options, "code," + header, batch.code(2) + "," + cells, batch.code(3) + "," + cells);
     }
 
     private static ImportSample lots(String gtin) {
@@ -100,12 +138,17 @@ final class ImportSamples {
         TestPartner press = BRAND.newPartner("Press");
         press.authorise(TestPartner.scope("observe"));
         JsonObject order = BRAND.user
-                .post("print-orders", Body.of("batch", batch.ref()).and("format", "CSV").and("printer", press.party))
+                .post(
+                        "print-orders",
+                        Body.of("batch", batch.ref()).and("format", "CSV").and("printer", press.party))
                 .expect(202)
                 .object();
         BRAND.approve(order.getString("approval"));
-        press.distributor.get("print-orders/" + order.getString("id") + "/archive").expect(200);
-        return ImportSample.of(BRAND, WasteImporter.options(order.getString("id"), "2"), "code", batch.code(2), batch.code(3))
+        press.distributor
+                .get("print-orders/" + order.getString("id") + "/archive")
+                .expect(200);
+        return ImportSample.of(
+                        BRAND, WasteImporter.options(order.getString("id"), "2"), "code", batch.code(2), batch.code(3))
                 .from(press, Role.DISTRIBUTOR);
     }
 

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.importing;
 
-import java.io.UncheckedIOException;
 import com.jitrace.app.table.SheetFormat;
-import java.util.List;
-import java.io.IOException;
 import java.io.ByteArrayOutputStream;
-import org.apache.poi.hssf.usermodel.HSSFWorkbook;
-import org.apache.poi.hssf.usermodel.HSSFSheet;
-import org.apache.poi.hssf.usermodel.HSSFRow;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import org.apache.poi.hssf.usermodel.HSSFCell;
+import org.apache.poi.hssf.usermodel.HSSFRow;
+import org.apache.poi.hssf.usermodel.HSSFSheet;
+import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 
 /** Writes rows as files; the header comes first. */
 final class TestSheets {
