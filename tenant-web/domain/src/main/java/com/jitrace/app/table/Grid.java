@@ -1,6 +1,7 @@
 package com.jitrace.app.table;
 
 import com.jitrace.app.text.Sentence;
+import java.text.Normalizer;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,11 +95,13 @@ final class Grid {
         notes.add(note);
     }
 
-    /** Without blanks around it, and without the formula with which exports protect leading zeros. */
+    /** With composed accents, without blanks around it, and without the formula with which exports protect leading zeros. */
     private static String tidy(String written) {
-        String cell = written.indexOf('\u001B') < 0
-                ? written
-                : TERMINAL_COLOUR.matcher(written).replaceAll("");
+        String cell = Normalizer.normalize(
+                written.indexOf('\u001B') < 0
+                        ? written
+                        : TERMINAL_COLOUR.matcher(written).replaceAll(""),
+                Normalizer.Form.NFC);
         int from = 0;
         int to = cell.length();
         while (from < to && isBlank(cell.charAt(from))) {

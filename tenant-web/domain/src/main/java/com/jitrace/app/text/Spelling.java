@@ -23,6 +23,15 @@ public final class Spelling {
         return DASH.matcher(visible).replaceAll("-").strip();
     }
 
+    /** The stored name if the typed one looks the same, as with no-break spaces from a web page; else the typed one. */
+    public static String keeping(String stored, String typed) {
+        return look(stored).equals(look(typed)) ? stored : typed;
+    }
+
+    private static String look(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFC).replace('\u00A0', ' ');
+    }
+
     /** The first 80 characters of a name without accents, case and punctuation. */
     public static String fold(String name) {
         String cut = name.strip();

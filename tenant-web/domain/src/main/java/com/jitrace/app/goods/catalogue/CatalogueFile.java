@@ -10,6 +10,7 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
+import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Translated;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -91,7 +92,9 @@ final class CatalogueFile {
     private Optional<Row> read(FieldRow row) {
         Optional<Gtin> gtin = gtin(row);
         Optional<Product> product = gtin.map(one -> known.get(one.value()));
-        String name = row.text("name").isEmpty() ? product.map(Product::name).orElse("") : row.text("name");
+        String name = row.text("name").isEmpty()
+                ? product.map(Product::name).orElse("")
+                : Spelling.keeping(product.map(Product::name).orElse(""), row.text("name"));
         if (name.isBlank() || name.length() > ProductData.NAME_CHARACTERS_MAX) {
             check.fault(row.fault("name", "import.name-length", ProductData.NAME_CHARACTERS_MAX));
         }

@@ -10,9 +10,6 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -23,9 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
 public final class StatedGoods {
@@ -63,30 +57,16 @@ public final class StatedGoods {
                                 .add(new StatedLot(row, item)));
             }
         }
-        byBrand.forEach((brand, rows) -> unitOfWork
-                .readDatabaseOf(brand, session -> inOtherLots(session, rows))
-                .forEach(row -> check.fault(
-                        row.fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
-                                .withCode("OTHER_LOT"))));
-    }
-
-    private static List<FieldRow> inOtherLots(Session session, List<StatedLot> rows) {
-        RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
-        Function<StatedLot, Run.Span> span =
-                one -> new Run.Span(one.item().index(), one.item().index());
-        rows.stream()
-                .collect(Collectors.groupingBy(one -> one.item().ref(), Collectors.mapping(span, Collectors.toList())))
-                .forEach(runs::preload);
-        Map<String, List<StatedLot>> byLot = rows.stream()
-                .collect(Collectors.groupingBy(one -> runs.within(one.item().ref(), span.apply(one))
-                        .getFirst()
-                        .state()
-                        .lot()));
-        return Lots.labels(session, byLot.keySet()).entrySet().stream()
-                .flatMap(lot -> byLot.getOrDefault(lot.getKey(), List.of()).stream()
-                        .map(StatedLot::row)
-                        .filter(row -> !isSame(row.text(ReleaseColumns.LOT), lot.getValue())))
-                .toList();
+        byBrand.forEach((brand, rows) -> {
+            Map<IssuedItem, String> labels = new ItemLotQueries(unitOfWork)
+                    .labels(brand, rows.stream().map(StatedLot::item).toList());
+            rows.stream()
+                    .filter(one -> labels.containsKey(one.item())
+                            && !isSame(one.row().text(ReleaseColumns.LOT), labels.getOrDefault(one.item(), "")))
+                    .forEach(one -> check.fault(one.row()
+                            .fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
+                            .withCode("OTHER_LOT")));
+        });
     }
 
     /** Spreadsheets drop leading zeros. */

@@ -137,7 +137,10 @@ final class LineFile {
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
         Action.Release release = releases.read(row, label, check::fault);
         if (code.isEmpty()) {
-            check.fault(row.fault(CODE, "capture.mistyped"));
+            check.fault(row.fault(
+                            CODE,
+                            label.serial().length() == Code.LENGTH ? "capture.mistyped" : "movements.serial-unknown")
+                    .withCode("capture.mistyped"));
         } else if (inCase.isEmpty()) {
             check.fault(row.fault(CASE, "line.case-number"));
         } else if (pallet.isEmpty() && !row.text(PALLET).isEmpty()) {

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ final class SiteChanges {
                 old.id(),
                 row.partner().isEmpty() ? old.party() : typed.party(),
                 row.kind().isEmpty() ? old.kind() : typed.kind(),
-                typed.name(),
+                Spelling.keeping(old.name(), typed.name()),
                 typed.region(),
                 typed.city().isEmpty() ? old.city() : typed.city(),
                 row.gln().isEmpty() ? old.gln() : typed.gln(),

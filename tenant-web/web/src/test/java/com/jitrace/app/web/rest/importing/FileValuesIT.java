@@ -217,6 +217,15 @@ class FileValuesIT {
     }
 
     @Test
+    void aNameThatOnlyLooksTheSameChangesNothing() {
+        ADMIN.certified(ADMIN.csv("products", "gtin,name,description", gtin + ",Grüner Tee,Süß"));
+        assertThat(ADMIN.csv("dry-runs/products", "gtin,name,description", gtin + ",Gru\u0308ner\u00a0Tee,Su\u0308ß")
+                        .object()
+                        .getInt("unchanged"))
+                .isOne();
+    }
+
+    @Test
     void aBinaryWorkbookIsTakenByItsMediaType() {
         ADMIN.upload(
                         adoptions,
