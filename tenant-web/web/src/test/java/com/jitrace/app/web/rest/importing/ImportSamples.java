@@ -104,7 +104,7 @@ final class ImportSamples {
                     case AttachmentImporter.KIND ->
                         ofItems(
                                 issued(),
-                                AttachmentImporter.options("", "report")
+                                AttachmentImporter.options("", "certificate")
                                         .with(
                                                 FileArchive.OPTION,
                                                 SampleFiles.archive(
