@@ -115,7 +115,11 @@ public final class MarkedCells implements Predicate<String> {
 
     /** A remark counts by its first clause, as in "void, wrong address". */
     private boolean hasWord(String cell) {
-        String word = Spelling.fold(CLAUSE_END.split(cell, 2)[0]);
+        String clause = CLAUSE_END.split(cell, 2)[0];
+        if (clause.chars().anyMatch(Character::isDigit)) {
+            return false; // spares folding the numbers and identifiers of a large file
+        }
+        String word = Spelling.fold(clause);
         return marks.stream().anyMatch(mark -> mark.isWord(word));
     }
 
