@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.SerialSpread;
+import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,7 +30,7 @@ final class SerialList {
     }
 
     PrintedSerial add(int row, String cell) {
-        SerialRow serial = form.read(right.product().gtin(), row, cell.strip());
+        SerialRow serial = form.read(right.product().gtin(), row, Spelling.plain(cell));
         if (serial.text().length() >= Code.LENGTH
                 && LabelText.code(serial.text()).filter(isIssued).isPresent()) {
             throw new NotAdopted(row, "serials.issued-code");

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -52,17 +54,23 @@ class LaterLotPlanner {
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
             return MovementPlan.refused(command.lot(), "capture.lot-lost");
         }
+        Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(
+                who.organisation(),
+                session -> lots.find(session, products.getFirst(), command.lot())
+                        .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
+        if (otherDays.isPresent()) {
+            return new MovementPlan.Refused(List.of(otherDays.get()));
+        }
         Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), session -> {
             Recording.Entries entries = recording.begin(session, Lots.ASSIGNMENT);
             goods.shares()
-                    .forEach(items -> entries.add(
-                            event,
-                            items,
-                            Optional.empty(),
-                            (share, details) -> lots.named(session, products.getFirst(), command.lot())
-                                    .assigning(share.goods(), details)));
+                    .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
+                        Lots.Named lot = lots.named(session, products.getFirst(), command.lot());
+                        lots.addDays(session, lot.id(), command.days());
+                        return lot.assigning(share.goods(), details);
+                    }));
             return entries.send(who);
         });
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
+import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -32,13 +33,14 @@ final class LineFile {
     private static final String STATUS = "status";
     static final List<FileField> FIELDS = Stream.concat(
                     Stream.of(
-                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK)
+                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK, Header.OTHER_CODE)
                                     .required(),
                             FileField.of(CASE, Header.CASE, Header.PARENT, Header.SSCC)
                                     .required(),
                             FileField.of(PALLET, Header.PALLET),
                             FileField.of(ReleaseColumns.LOT, Header.LOT),
-                            FileField.of(STATUS, Header.STATUS, Header.REJECTED)),
+                            FileField.of(STATUS, Header.STATUS, Header.REJECTED),
+                            StatedGoods.GTIN),
                     DayColumns.FIELDS.stream())
             .toList();
 
@@ -64,7 +66,6 @@ final class LineFile {
 
     List<PackedItem> items() {
         check.askAbout(Header.SERIAL, Header.SSCC, Header.LOT, Header.EXPIRES);
-        check.askAboutStatus();
         boolean pairs =
                 !Header.CASE.test(check.file().header(CASE)) && !check.file().has(PALLET);
         Map<Boolean, List<FieldRow>> rows =
@@ -136,7 +137,10 @@ final class LineFile {
                 number(row, PALLET).or(() -> inCase.map(rowsOfCases::get).flatMap(ofCase -> number(ofCase, CASE)));
         Action.Release release = releases.read(row, label, check::fault);
         if (code.isEmpty()) {
-            check.fault(row.fault(CODE, "capture.mistyped"));
+            check.fault(row.fault(
+                            CODE,
+                            label.serial().length() == Code.LENGTH ? "capture.mistyped" : "movements.serial-unknown")
+                    .withCode("capture.mistyped"));
         } else if (inCase.isEmpty()) {
             check.fault(row.fault(CASE, "line.case-number"));
         } else if (pallet.isEmpty() && !row.text(PALLET).isEmpty()) {

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -36,7 +37,8 @@ class CatalogueFileTest {
                 () -> APPLICATION
                         .the(ImportingAtOnce.class)
                         .dryRun(
-                                new ImportingAtOnce.FileRequest(CatalogueImporter.KIND, ImportOptions.NONE, List.of()),
+                                new ImportingAtOnce.FileRequest(
+                                        CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
                                 own.getBytes(StandardCharsets.UTF_8),
                                 new FileCheck.Window(0, 10)));
     }

@@ -1,7 +1,5 @@
 package com.jitrace.app.web.rest.part;
 
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -18,6 +16,8 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.ArchiveParameter;
+import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.Note;
 import com.jitrace.app.web.rest.PlaceFields;
@@ -26,6 +26,7 @@ import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -175,7 +176,7 @@ public class PartRecordsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK})
+    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 4)
     @Operation(
@@ -187,9 +188,9 @@ public class PartRecordsResource {
             responseCode = "201",
             description = "Nothing is written yet",
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
-    public Response read(@BeanParam ArchiveParameter archive, byte[] file) {
+    public Response read(@BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
         try {
-            String id = importing.upload(RecordImporter.KIND, file, archive.in(ImportOptions.NONE));
+            String id = importing.upload(RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
                     importing.look(id, FileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));
