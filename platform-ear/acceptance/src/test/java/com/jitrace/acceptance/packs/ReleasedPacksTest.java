@@ -1,5 +1,7 @@
 package com.jitrace.acceptance.packs;
 
+import java.util.ArrayList;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.rules.OutsideData;
@@ -47,10 +49,12 @@ class ReleasedPacksTest {
 
     @ParameterizedTest
     @MethodSource("com.jitrace.acceptance.packs.ShippedPacks#all")
-    void itAgreesWithItsReleasedJar(IndustryPack pack) throws IOException, ReflectiveOperationException {
-        Path jar = OutsideData.path("released/e7ee92f2/packs/" + pack.id() + "-pack.jar");
-        OutsideData.require(jar);
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, new OnlyTheInterface())) {
+    void itAgreesWithItsReleasedJar(IndustryPack pack, @TempDir Path work) throws IOException, InterruptedException, ReflectiveOperationException {
+        List<URL> classPath = new ArrayList<>();
+        for (Path entry : ReleasedPack.classPath(pack.id(), work)) {
+            classPath.add(entry.toUri().toURL());
+        }
+        try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), new OnlyTheInterface())) {
             IndustryPack released = loader.loadClass(pack.getClass().getName())
                     .asSubclass(IndustryPack.class)
                     .getConstructor()
