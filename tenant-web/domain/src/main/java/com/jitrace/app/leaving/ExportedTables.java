@@ -1,7 +1,6 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -9,6 +8,7 @@ import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
 import com.jitrace.app.goods.arrival.Arrivals;
 import com.jitrace.app.goods.code.HiddenCodeRanges;
@@ -20,6 +20,7 @@ import com.jitrace.app.goods.transport.TransportRows;
 import com.jitrace.app.governance.territory.TerritoryRow;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.importing.FileLayoutRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -82,6 +83,7 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     PassportPermit.EXPORTED_TABLES,
                     TransportRows.EXPORTED_TABLES,
                     FileAttachment.EXPORTED_TABLES,
+                    FileLayoutRepository.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -4,9 +4,12 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -45,12 +48,18 @@ public class CatalogueImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return CatalogueFile.table(bytes);
+        return CatalogueFile.table(bytes, checks.prefixes());
     }
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
         return CatalogueFile.fields(table, productFields.offered());
+    }
+
+    /** A web shop's status says only whether the shop shows the product. */
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return file.table().notes().contains(Sentence.of("table.shop")) ? Set.of() : RowMark.OF_DESCRIPTIONS;
     }
 
     @Override

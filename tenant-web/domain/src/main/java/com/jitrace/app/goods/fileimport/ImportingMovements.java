@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.UnreadableTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -42,18 +43,16 @@ public class ImportingMovements {
 
     /** @param zone of the times that name none */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone) {
-        return read(MovementImporter.options(act, zone), bytes);
+        return read(MovementImporter.options(act, zone), bytes, NamedChoices.NONE);
     }
 
-    public ImportOutcome read(ImportOptions options, byte[] bytes) {
+    public ImportOutcome read(ImportOptions options, byte[] bytes, NamedChoices choices) {
         try {
-            return files.look(
-                    files.upload(MovementImporter.KIND, bytes, options),
-                    FileCheck.Window.NONE);
+            return files.look(files.upload(MovementImporter.KIND, bytes, options, choices), FileCheck.Window.NONE);
         } catch (UnreadableTable e) {
             return new ImportOutcome.Refused(
                     switch (e.fault().code()) {
-                        case "movements.no-act" -> e.fault();
+                        case "movements.no-act", "table.match-bad" -> e.fault();
                         case "table.too-large" -> e.fault().withCode("movements.too-large");
                         default -> e.fault().withCode("movements.no-file");
                     });

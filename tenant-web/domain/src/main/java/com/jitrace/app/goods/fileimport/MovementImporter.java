@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -24,6 +24,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,9 +32,12 @@ import jakarta.inject.Inject;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Imports a file of movements of one act: its cells are checked first, and then its goods by the rules for movements. */
@@ -44,6 +48,7 @@ public class MovementImporter implements Importer {
     public static final String ACT = "act";
 
     private static final String ZONE = "zone";
+    private static final Pattern BATCH_REF = Pattern.compile("[0-9A-Z]{5}");
 
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
@@ -143,6 +148,11 @@ public class MovementImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return MovementColumns.marks(act(options));
+    }
+
+    @Override
     public Writer check(FileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
         List<Step> read = ValueColumns.withFiles(
@@ -158,6 +168,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
+        StatedGoods.checkLots(unitOfWork, check, read);
         CheckedSteps steps = movements.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new StepReport(check, partners.names(self)).add(steps);
@@ -185,6 +196,13 @@ public class MovementImporter implements Importer {
             @Override
             public List<Code> nearest(String mistyped) {
                 return visibleCodes.nearest(self, mistyped);
+            }
+
+            @Override
+            public boolean hasBatch(String text) {
+                Matcher ref = BATCH_REF.matcher(text.toUpperCase(Locale.ROOT));
+                return ref.lookingAt()
+                        && visibleCodes.findBatch(self, ref.group()).isPresent();
             }
         };
     }

@@ -6,9 +6,11 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
@@ -58,11 +60,17 @@ public class LotImporter implements Importer {
 
     private List<FileField> fields() {
         List<FileField> fields = new ArrayList<>(List.of(
-                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN)),
+                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN))
+                        .exportedAs("table.field.gtin"),
                 FileField.of(LOT, Header.LOT).required()));
         fields.addAll(DayColumns.FIELDS);
         dating.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
         return fields;
+    }
+
+    @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
     }
 
     @Override
@@ -71,7 +79,6 @@ public class LotImporter implements Importer {
             throw new UnreadableTable("import.column-missing", "gtin");
         }
         check.askAbout(Header.SERIAL, Header.LOT, Header.EXPIRES, Header.BEST_BEFORE);
-        check.askAboutStatus();
         DayColumns days = new DayColumns(check);
         List<DatingLots.Typed> rows =
                 check.wholeRows().stream().map(row -> typed(row, days)).toList();

@@ -18,10 +18,12 @@ import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersions;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Language;
@@ -101,12 +103,16 @@ public class PassportImporter implements Importer {
     }
 
     @Override
+    public Set<RowMark> marks(FieldFile file, ImportOptions options) {
+        return RowMark.OF_DESCRIPTIONS;
+    }
+
+    @Override
     public Writer check(FileCheck check) throws UnreadableTable {
         if (!PassportFile.hasValues(check.file())) {
             throw new UnreadableTable("passports.no-fields");
         }
         check.askAbout(Header.CODE, Header.SERIAL, Header.LOT);
-        check.askAboutStatus();
         DeclaredPassport declared = declared(check.options());
         Language language = Language.ofStored(check.options().text("language"));
         List<FieldRow> all = check.wholeRows();
