@@ -29,6 +29,7 @@ class FloorPlanTest {
                         "java.time..",
                         "java.util..",
                         "com.jitrace.spi",
+                        "com.jitrace.spi.packfile",
                         "com.jitrace.pack.battery",
                         "jakarta.enterprise..",
                         "jakarta.inject..",

@@ -88,6 +88,7 @@ final class OwnRulesWalk implements AutoCloseable {
                 .click("record-step")
                 .isTold("recorded");
         DeskSteps.go(desk, "attachments?open=attach")
+                .chooseLabel("attach-kind", "Picture of the tin")
                 .upload("attach-file", new FilePayload("tin.jpg", "image/jpeg", Uploads.placedPhoto()))
                 .fill("attach-codes", tin)
                 .click("attach");
