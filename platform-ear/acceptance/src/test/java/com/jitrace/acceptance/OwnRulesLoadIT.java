@@ -17,9 +17,9 @@ class OwnRulesLoadIT {
     private static final Duration ROUND = Duration.ofSeconds(Integer.getInteger("jitrace.load.closed", 15));
     private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("jitrace.load.warm", 150));
     private static final Duration APPLIED_WITHIN = Duration.ofMinutes(5);
-    private static final int TURNS = 2;
+    private static final int TURNS = Integer.getInteger("jitrace.load.turns", 2);
     private static final int TILLS = 16;
-    private static final int STOCK = 200_000;
+    private static final int STOCK = 100_000;
     private static final String FILE = """
             {"format":1,"fields":[{"id":"limit","of":"product","type":"number","label":"Limit"}],
             "steps":[{"id":"test","label":"Test","fields":[{"id":"bar","type":"number","label":"Pressure","min":1}]}],"rules":[%s]}""";

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.context;
 
+import java.util.Objects;
+import java.util.function.Function;
 import com.jitrace.app.text.PhraseBook;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.Circumstances;
@@ -85,20 +87,48 @@ public class ItemContexts {
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
     public List<ItemGroup> after(Session session, ContextQuery query, ItemEvent step) {
         return batch(session, query, step.ref(), new Run.Span(step.first(), step.last()))
-                .map(batch -> batch.groups(new SharedJourneys(session)
-                        .upTo(step, batch.cuts()).stream()
-                                .map(journey -> new SharedJourney(
-                                        new Run(
-                                                journey.run().first(),
-                                                journey.run().last(),
-                                                step.prior()
-                                                        .withStatus(statusAfter(step))
-                                                        .withLot(journey.run()
-                                                                .state()
-                                                                .lot())),
-                                        journey.events()))
-                                .toList()))
+                .map(batch -> batch.groups(leftBy(step, new SharedJourneys(session).upTo(step, batch.cuts()))))
                 .orElse(List.of());
+    }
+
+    /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
+    public Map<ItemEvent.Id, List<ItemGroup>> after(Session session, Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
+        Map<ItemEvent.Id, List<ItemGroup>> groups = new HashMap<>();
+        Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
+        Map<String, List<ItemEvent>> single = new HashMap<>();
+        for (ItemEvent step : steps) {
+            if (step.first() < step.last()) {
+                groups.put(step.id(), after(session, queries.apply(step), step));
+            } else {
+                batch(session, queries.apply(step), step.ref(), new Run.Span(step.first(), step.last())).ifPresent(batch -> {
+                    batches.put(step.id(), batch);
+                    single.computeIfAbsent(step.ref(), ref -> new ArrayList<>()).add(step);
+                });
+            }
+        }
+        for (List<ItemEvent> some : single.values()) {
+            Map<ItemEvent.Id, List<SharedJourney>> journeys = new SharedJourneys(session).upTo(some, Set.of());
+            PastSteps past = pastSteps(session, queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
+            some.forEach(step -> groups.put(
+                    step.id(),
+                    Objects.requireNonNull(batches.get(step.id())).groups(leftBy(step, journeys.getOrDefault(step.id(), List.of())), past)));
+        }
+        return groups;
+    }
+
+    private static List<SharedJourney> leftBy(ItemEvent step, List<SharedJourney> journeys) {
+        return journeys.stream()
+                .map(journey -> new SharedJourney(
+                        new Run(
+                                journey.run().first(),
+                                journey.run().last(),
+                                step.prior().withStatus(statusAfter(step)).withLot(journey.run().state().lot())),
+                        journey.events()))
+                .toList();
+    }
+
+    private PastSteps pastSteps(Session session, ContextQuery query, Stream<SharedJourney> journeys) {
+        return new PastSteps(session, query, journeys.flatMap(journey -> journey.events().stream()).distinct().toList(), partners);
     }
 
     /** A product without any item. */
@@ -222,14 +252,10 @@ files.cuts().stream(),
         }
 
         List<ItemGroup> groups(List<SharedJourney> journeys) {
-            PastSteps steps = new PastSteps(
-                    session,
-                    query,
-                    journeys.stream()
-                            .flatMap(journey -> journey.events().stream())
-                            .distinct()
-                            .toList(),
-                    partners);
+            return groups(journeys, pastSteps(session, query, journeys.stream()));
+        }
+
+        List<ItemGroup> groups(List<SharedJourney> journeys, PastSteps steps) {
             List<ItemGroup> groups = new ArrayList<>();
             for (SharedJourney journey : journeys) {
                 List<PackItem> items = enabled.stream()

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import java.util.Set;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -30,6 +31,11 @@ public interface MovementRule {
     /** Whether the rule is asked about such movements. A gate that no rule applies to spends no query on the rules. */
     default boolean appliesTo(Movement.Procedure procedure, Act act) {
         return true;
+    }
+
+    /** Whether simultaneous sales of these brands' goods are shown to it one by one. Packs are promised that, and it costs queries for each. */
+    default boolean seesEachRequestAlone(Set<OrganisationId> brands) {
+        return stage() == Stage.PACKS;
     }
 
     /** Why the organisation cannot record the movement; empty if it can. Called outside any transaction, also for dry runs, so it changes nothing. */

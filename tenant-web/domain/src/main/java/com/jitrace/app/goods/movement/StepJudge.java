@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.stream.Collectors;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,7 +39,9 @@ class StepJudge {
             }
             List<MovementRule> asked = rules.of(stage, Movement.Procedure.PLAIN, act);
             if (!asked.isEmpty()) {
-                boolean singly = draft.rowsAreRequests && stage == MovementRule.Stage.PACKS;
+                boolean singly = draft.rowsAreRequests
+                        && stage == MovementRule.Stage.PACKS
+                        && asked.stream().anyMatch(rule -> rule.seesEachRequestAlone(brands(open)));
                 StepRound.grouped(
                                 open.stream()
                                         .filter(one -> one.predictable || !needsState)
@@ -54,6 +58,10 @@ class StepJudge {
             checkedTogether = round.accepted().size();
             custody.check(draft, round);
         }
+    }
+
+    private static Set<OrganisationId> brands(List<PlannedStep> steps) {
+        return steps.stream().flatMap(one -> one.goods.stream()).map(share -> share.party().tenant()).collect(Collectors.toSet());
     }
 
     private static Ruling ask(Draft draft, List<MovementRule> asked, RuleQuestion question, List<PlannedStep> steps) {

@@ -88,10 +88,8 @@ public class ReviewingSteps implements Chore {
         ruleSetNotes.run(brand);
         String brandParty = organisations.brandParty(brand);
         List<Found> found = new ArrayList<>();
-        for (ItemEvent step : steps) {
-            for (StepReplay.Replayed one : replay.of(brand, brandParty, step)) {
-                review(one).forEach(finding -> found.add(new Found(step, one.goods(), finding)));
-            }
+        for (StepReplay.Replayed one : replay.of(brand, brandParty, steps)) {
+            review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));
         }
         return databases.of(brand, session -> {
             if (new PackCursor(session).move(last, steps.getLast().id())) {

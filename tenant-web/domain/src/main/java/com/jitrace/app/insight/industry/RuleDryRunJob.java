@@ -37,6 +37,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 class RuleDryRunJob implements JobHandler {
     private static final Duration PERIOD = Duration.ofDays(90);
     private static final int STEPS_MAX = 10_000;
+    private static final int STEPS_AT_ONCE_MAX = 100;
     private static final int STOCK_RUNS_MAX = 10_000;
     private static final List<String> STEPS_OF_STOCK = List.of("ship", "sell", "build-in");
 
@@ -80,11 +81,13 @@ class RuleDryRunJob implements JobHandler {
                 .toList();
         List<ItemRun> stock = databases.read(brand, session -> model.unsold(session, STOCK_RUNS_MAX));
         DryRunTally tally = new DryRunTally();
-        long done = 0;
-        for (ItemEvent step : steps) {
-            run.progress(done++, steps.size() + stock.size());
-            fire(brand, party, step, draft, (rule, one) -> tally.countStep(rule, step.entry(), one.goods().name(), one.step().name()));
-            fire(brand, party, step, inForce, (rule, one) -> tally.countStepNow(rule, step.entry()));
+        int done = 0;
+        while (done < steps.size()) {
+            run.progress(done, steps.size() + stock.size());
+            List<ItemEvent> some = steps.subList(done, Math.min(steps.size(), done + STEPS_AT_ONCE_MAX));
+            fire(brand, party, some, draft, (rule, one) -> tally.countStep(rule, one.event().entry(), one.goods().name(), one.step().name()));
+            fire(brand, party, some, inForce, (rule, one) -> tally.countStepNow(rule, one.event().entry()));
+            done += some.size();
         }
         for (Map.Entry<String, List<ItemRun>> batch : stock.stream().collect(Collectors.groupingBy(ItemRun::ref, TreeMap::new, Collectors.toList())).entrySet()) {
             run.progress(done, steps.size() + stock.size());
@@ -104,11 +107,9 @@ class RuleDryRunJob implements JobHandler {
         });
     }
 
-    private void fire(OrganisationId brand, String party, ItemEvent step, OwnRules rules, BiConsumer<String, StepReplay.Replayed> fired) {
-        if (!StepReplay.judges(rules, step)) {
-            return;
-        }
-        for (StepReplay.Replayed one : replay.of(brand, party, step, rules)) {
+    private void fire(OrganisationId brand, String party, List<ItemEvent> steps, OwnRules rules, BiConsumer<String, StepReplay.Replayed> fired) {
+        List<ItemEvent> judged = steps.stream().filter(step -> StepReplay.judges(rules, step)).toList();
+        for (StepReplay.Replayed one : replay.of(brand, party, judged, step -> rules)) {
             if (one.before().pack().isOwn()) {
                 rules.pack()
                         .checkStep(one.step(), one.before().context(), one.before().circumstances())

@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.industry;
 
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.Set;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.app.extension.PackItem;
@@ -27,7 +30,7 @@ class StepReplay {
      * @param after the goods as the step left them
      * @param before the same item for the rules, with the step's circumstances
      */
-    record Replayed(ItemGroup goods, PackItem after, PackItem before) {
+    record Replayed(ItemEvent event, ItemGroup goods, PackItem after, PackItem before) {
         ProcessStep step() {
             return after.context().steps().getLast();
         }
@@ -42,21 +45,25 @@ class StepReplay {
         this.contexts = contexts;
     }
 
-    /** With the own rules that were in force before it on the chain. */
-    List<Replayed> of(OrganisationId brand, String brandParty, ItemEvent step) {
-        return of(brand, brandParty, step, databases.read(brand, session -> contexts.ownRules(session, step)));
+    /** With the own rules that were in force before each step on the chain. */
+    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
+        Map<ItemEvent.Id, OwnRules> inForce = databases.read(
+                brand, session -> steps.stream().collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(session, step))));
+        return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
     }
 
-    /** One for each pack and group of goods, with today's values of product and lot. */
-    List<Replayed> of(OrganisationId brand, String brandParty, ItemEvent step, OwnRules own) {
-        Instant at = Instant.ofEpochMilli(step.happenedAt());
-        ContextQuery query = new ContextQuery(ContextQuery.Purpose.RULES, brandParty, "", at, step.region(), "")
-                .withOwn(Optional.of(own).filter(rules -> judges(rules, step)));
+    /** One for each step, pack and group of goods, with today's values of product and lot. */
+    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
+        Function<ItemEvent, ContextQuery> queries = step -> new ContextQuery(
+                        ContextQuery.Purpose.RULES, brandParty, "", Instant.ofEpochMilli(step.happenedAt()), step.region(), "")
+                .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
         return databases.read(brand, session -> {
-            List<ItemGroup> groups = contexts.after(session, query, step);
-            Set<String> markets = groups.isEmpty() ? Set.of() : contexts.markets(session, step.toParty(), at);
-            return groups.stream()
-                    .flatMap(group -> group.packs().stream().map(item -> replayed(group, item, step, markets)))
+            Map<ItemEvent.Id, List<ItemGroup>> groups = contexts.after(session, queries, steps);
+            return steps.stream()
+                    .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream().flatMap(group -> {
+                        Set<String> markets = contexts.markets(session, step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
+                        return group.packs().stream().map(item -> replayed(group, item, step, markets));
+                    }))
                     .toList();
         });
     }
@@ -75,7 +82,7 @@ class StepReplay {
     private static Replayed replayed(ItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
         ItemContext before = ItemSteps.beforeLast(after.context(), ItemContexts.status(step.prior().status()));
         return new Replayed(
-                group, after, after.withContext(before).askedAt(checkpoint(after.context().steps().getLast(), before), markets));
+                step, group, after, after.withContext(before).askedAt(checkpoint(after.context().steps().getLast(), before), markets));
     }
 
     /** The chain does not say who asked, but a supplier's part comes to the brand through a gate. */

@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.BitSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +51,38 @@ public record SharedJourneys(Session session) {
                         cuts,
                         Math.max(step.leafIndex(), lastCorrection))
                 .stream()
+                .flatMap(journey -> endingWith(step, journey))
+                .toList();
+    }
+
+    /** The same for many steps of one batch, with few queries. It reads their items' later steps too, so give it steps of few items. */
+    public Map<ItemEvent.Id, List<SharedJourney>> upTo(List<ItemEvent> steps, Set<Integer> cuts) {
+        BitSet items = new BitSet();
+        steps.forEach(step -> items.set(step.first(), step.last() + 1));
+        List<Run.Span> spans = new ArrayList<>();
+        for (int first = items.nextSetBit(0); first >= 0; first = items.nextSetBit(spans.getLast().last() + 1)) {
+            spans.add(new Run.Span(first, items.nextClearBit(first) - 1));
+        }
+        NavigableMap<Integer, SharedJourney> journeys = new TreeMap<>();
+        of(steps.getFirst().ref(), spans, cuts).forEach(journey -> journeys.put(journey.run().first(), journey));
+        return steps.stream()
+                .collect(Collectors.toMap(
+                        ItemEvent::id,
+                        step -> journeys.subMap(step.first(), step.last() + 1).values().stream()
+                                .flatMap(journey -> endingWith(step, journey))
+                                .toList()));
+    }
+
+    /** Empty if the step was corrected for these items. */
+    private static Stream<SharedJourney> endingWith(ItemEvent step, SharedJourney whole) {
+        return Stream.of(whole)
                 .map(journey -> new SharedJourney(
                         journey.run(),
                         journey.events().stream()
                                 .filter(event -> event.leafIndex() <= step.leafIndex())
                                 .toList()))
                 .filter(journey -> !journey.events().isEmpty()
-                        && journey.events().getLast().id().equals(step.id()))
-                .toList();
+                        && journey.events().getLast().id().equals(step.id()));
     }
 
     private List<SharedJourney> read(String ref, List<Run.Span> spans, Set<Integer> cuts, long leafMax) {

@@ -51,6 +51,11 @@ class PackRule implements MovementRule {
     }
 
     @Override
+    public boolean seesEachRequestAlone(Set<OrganisationId> brands) {
+        return brands.stream().anyMatch(brand -> !packs.of(brand).enabled().isEmpty());
+    }
+
+    @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return judge(self, movement).refusals();
     }

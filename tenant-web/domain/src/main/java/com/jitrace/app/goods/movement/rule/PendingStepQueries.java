@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.sync.projection.AwaitingProjection;
 import java.util.stream.Stream;
 import com.jitrace.app.sync.document.StepDocument;
 import org.hibernate.Session;
 import com.jitrace.chain.entry.Ranges;
-import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -38,14 +38,14 @@ class PendingStepQueries {
     private final Databases databases;
     private final Outbox outbox;
     private final ExpectedGoodsReader expected;
-    private final Projector projector;
+    private final AwaitingProjection projection;
 
     @Inject
-    PendingStepQueries(Databases databases, Outbox outbox, ExpectedGoodsReader expected, Projector projector) {
+    PendingStepQueries(Databases databases, Outbox outbox, ExpectedGoodsReader expected, AwaitingProjection projection) {
         this.databases = databases;
         this.outbox = outbox;
         this.expected = expected;
-        this.projector = projector;
+        this.projection = projection;
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
@@ -78,7 +78,7 @@ class PendingStepQueries {
         });
         if (!share.own()) {
             // a step can be final in the partner's database before the brand's has it
-            projector.follow(share.party().tenant());
+            projection.await(share.party().tenant());
         }
         return steps;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement.rule;
 
+import java.util.Set;
 import java.util.TreeMap;
 import com.jitrace.app.text.Translated;
 import com.jitrace.app.goods.media.ProductFiles;
@@ -34,6 +35,11 @@ class StepFileRule implements MovementRule {
     @Override
     public Stage stage() {
         return Stage.PACKS;
+    }
+
+    @Override
+    public boolean seesEachRequestAlone(Set<OrganisationId> brands) {
+        return false;
     }
 
     @Override
