@@ -1,5 +1,9 @@
 package com.jitrace.app.table;
 
+import org.apache.poi.poifs.filesystem.DocumentInputStream;
+import org.apache.poi.hssf.record.FilePassRecord;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.hssf.record.BOFRecord;
 import org.apache.poi.hssf.record.BoolErrRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
@@ -42,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * merged cells after its rows.
  */
 final class BinaryWorkbook {
+    /** The library keeps each in some 150 bytes, and a file of 10 MiB can have millions. */
+    static final int SHARED_TEXTS_MAX = 300_000;
+
+    private static final int ALL_SHEETS_MAX = 1_000;
+    private static final int RECORD_HEAD_BYTES = 4;
     private static final int MERGED_RANGES_MAX = 200_000;
 
     private record SheetLayout(BitSet hiddenRows, List<CellRangeAddress> merged) {}
@@ -69,14 +77,29 @@ final class BinaryWorkbook {
             if (!file.getRoot().hasEntryCaseInsensitive("Workbook")) {
                 throw new UnreadableTable("table.other-format");
             }
+            requireLimits(file.createDocumentInputStream("Workbook"));
             BinaryWorkbook workbook = new BinaryWorkbook(kind);
             workbook.survey(records(file));
             return workbook.best(records(file));
-        } catch (EncryptedDocumentException e) {
-            throw new UnreadableTable("table.other-format");
         } catch (IOException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds
             throw new UnreadableTable("table.workbook", Spreadsheet.TABLE_BYTES_MAX >> 20);
+        }
+    }
+
+    /** Reads only the heads of the records, before the library holds any. Those of an encrypted workbook say nothing about its size. */
+    private static void requireLimits(DocumentInputStream in) throws IOException, UnreadableTable {
+        int sheets = 0;
+        while (in.available() >= RECORD_HEAD_BYTES) {
+            int type = in.readUShort();
+            ByteBuffer body = ByteBuffer.wrap(in.readNBytes(in.readUShort())).order(ByteOrder.LITTLE_ENDIAN);
+            if (type == FilePassRecord.sid) {
+                throw new UnreadableTable("table.other-format");
+            } else if (type == SSTRecord.sid && body.getInt(Integer.BYTES) > SHARED_TEXTS_MAX) {
+                throw new UnreadableTable("table.binary-too-large", SHARED_TEXTS_MAX);
+            } else if (type == BoundSheetRecord.sid && ++sheets > ALL_SHEETS_MAX) {
+                throw new IOException("more than " + ALL_SHEETS_MAX + " sheets");
+            }
         }
     }
 

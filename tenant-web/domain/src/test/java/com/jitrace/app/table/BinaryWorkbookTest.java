@@ -1,5 +1,8 @@
 package com.jitrace.app.table;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.poi.hssf.record.common.UnicodeString;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.text.Sentence;
@@ -61,6 +64,18 @@ class BinaryWorkbookTest {
                         List.of("1.23456789012346E+15", "2026-01-01"),
                         List.of("L7", "2026-01-01"));
         assertThat(table.notes()).containsExactly(Sentence.of("table.hidden", 1), Sentence.of("table.sheet", "Lots"));
+    }
+
+    @Test
+    void oneWithTooManyTextsIsRefusedBeforeTheyAreHeld() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (HSSFWorkbook workbook = new HSSFWorkbook()) {
+            workbook.createSheet();
+            IntStream.rangeClosed(0, BinaryWorkbook.SHARED_TEXTS_MAX)
+                    .forEach(number -> workbook.getInternalWorkbook().addSSTString(new UnicodeString("T" + number)));
+            workbook.write(file);
+        }
+        assertThatThrownBy(() -> KIND.read(file.toByteArray())).hasMessageContaining("table.binary-too-large");
     }
 
     @Test
