@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -25,7 +26,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.version.PassportDraft;
-import com.jitrace.app.supply.attachment.Attachment;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -82,8 +82,8 @@ record ExportedTables(Databases databases, OrganisationId organisation, ExportZi
                     PassportDraft.EXPORTED_TABLES,
                     PassportPermit.EXPORTED_TABLES,
                     TransportRows.EXPORTED_TABLES,
+                    FileAttachment.EXPORTED_TABLES,
                     FileLayoutRepository.EXPORTED_TABLES,
-                    Attachment.EXPORTED_TABLES,
                     GoodsMarks.EXPORTED_TABLES)
             .flatMap(List::stream)
             .toList();

@@ -1,21 +1,21 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.supply.attachment.Attachment;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import java.util.stream.Stream;
 import org.hibernate.Session;
-import com.jitrace.app.goods.context.RecordedSteps;
+import com.jitrace.app.goods.context.RecordedStepQueries;
 import com.jitrace.app.goods.media.ProductFiles;
 import java.util.Optional;
 import java.util.List;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.supply.attachment.HeldFileReader;
+import com.jitrace.app.supply.attachment.HeldFileQueries;
 import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
 
 /** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
-public record PageFactReader(Session session, OwnRules rules) {
+public record PageFactQueries(Session session, OwnRules rules) {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
@@ -25,9 +25,9 @@ public record PageFactReader(Session session, OwnRules rules) {
         if (listed.isEmpty()) {
             return List.of();
         }
-        RecordedSteps steps = new RecordedSteps(session, ref, index);
-        List<Attachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
-                ? HeldFileReader.provable(session, ref, index, steps.lot())
+        RecordedStepQueries steps = new RecordedStepQueries(session, ref, index);
+        List<FileAttachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
+                ? new HeldFileQueries(session).provable(ref, index, steps.lot())
                 : List.of();
         String folder = "/media/" + ref + "/" + index + "/";
         return listed.stream()
@@ -51,14 +51,14 @@ public record PageFactReader(Session session, OwnRules rules) {
                 .filter(fact -> fact.scope() == Fact.Scope.FILE || fact.scope() == Fact.Scope.LAST);
     }
 
-    private Optional<PageFact> attached(Fact fact, Attachment attachment, String folder) {
+    private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
         boolean isOfOneItem = attachment.subject() instanceof AttachmentSubject.Items items && items.first() == items.last();
         return file(attachment.file(), folder, isOfOneItem)
                 .map(file -> new PageFact(
                         rules, fact, attachment.file(), attachment.leafIndex(), List.of(attachment.document().toString()), Optional.of(file)));
     }
 
-    private Optional<PageFact> ofStep(Fact fact, RecordedSteps.RecordedStep step, String folder) {
+    private Optional<PageFact> ofStep(Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
         ItemEvent event = step.event();
         boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
         return step.values().flatMap(sealed -> sealed.value(rules.description().qualified(fact.key()))
