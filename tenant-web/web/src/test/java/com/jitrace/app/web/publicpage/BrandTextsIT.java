@@ -80,7 +80,7 @@ class BrandTextsIT {
                         .csv(
                                 "translations/imports",
                                 "language,gtin,name",
-                                "Dutch," + goods.gtin() + ",Rood",
+                                "Dutsch," + goods.gtin() + ",Rood",
                                 "nl,1,Rood")
                         .faults())
                 .containsExactly("translation.language-bad", "translation.no-product");
