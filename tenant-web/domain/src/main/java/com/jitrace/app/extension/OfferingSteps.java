@@ -82,6 +82,7 @@ public class OfferingSteps {
     }
 
     /** The packs whose fields can be columns of a file of movements. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     public List<PackDescription> packsForFiles() {
         OrganisationId self = unitOfWork.user().organisation();
         return Stream.concat(

@@ -28,7 +28,7 @@ public interface MovementRule {
         return Stage.CONDITION;
     }
 
-    /** Whether the rule is asked about such movements. A gate that no rule applies to spends no query on the rules. */
+    /** Whether the rule is asked about such movements. */
     default boolean appliesTo(Movement.Procedure procedure, Act act) {
         return true;
     }

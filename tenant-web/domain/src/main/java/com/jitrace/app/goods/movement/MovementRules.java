@@ -24,11 +24,6 @@ public class MovementRules {
                 .toList();
     }
 
-    /** Whether any rule applies, for callers that would need queries to describe the movement. */
-    public boolean anyAppliesTo(Movement.Procedure procedure, Act act) {
-        return rules.stream().anyMatch(rule -> rule.appliesTo(procedure, act));
-    }
-
     /** The first refusals of the first stage that has any; empty when the movement can be recorded. */
     public List<Refusal> firstRefusals(OrganisationId self, Movement movement) {
         return judge(self, movement).refusals();

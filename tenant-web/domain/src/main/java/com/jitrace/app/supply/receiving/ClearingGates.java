@@ -108,9 +108,6 @@ public class ClearingGates {
 
     /** Asks the rules for movements, before the gates are locked. */
     private Optional<Refusal> refusal(OwnParties self, Act act, Function<Session, Optional<WaitingGoods>> find) {
-        if (!finding.hasRules(act)) {
-            return Optional.empty();
-        }
         Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
                 self.organisation(),
                 session -> find.apply(session)

@@ -50,11 +50,6 @@ class FactFinding {
                 Set.copyOf(organisations.partyIds(organisation)));
     }
 
-    /** Whether any rule for movements applies to this act at a gate; it needs no query. */
-    boolean hasRules(Act act) {
-        return rules.anyAppliesTo(Movement.Procedure.GATE, act);
-    }
-
     /** What the rules for movements say of it. Call it outside transactions. */
     Ruling judge(OrganisationId self, GateMovement movement) {
         return organisations.ownParty(self).map(brand -> rules.judge(self, movement.by(brand))).orElse(Ruling.of(List.of()));

@@ -199,9 +199,6 @@ public class OverridingDecisions implements Decidable {
     /** A second person cannot overrule a rule for movements. */
     @Override
     public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
-        if (!finding.hasRules(Act.RECEIVE)) {
-            return Optional.empty();
-        }
         OwnParties self = finding.self(decider.organisation());
         Optional<GateMovement> receipt = databases.of(self.organisation(), session -> {
             GateScan scan = session.find(GateScan.class, request.content().text("scan"));

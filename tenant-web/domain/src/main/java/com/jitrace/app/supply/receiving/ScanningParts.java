@@ -132,7 +132,7 @@ public class ScanningParts {
      * @param part the part of this organisation that was scanned, or none
      * @param unit if a unit's label was scanned that this organisation knows
      * @param product the names of the part numbers, or ""
-     * @param receipt of the part or unit, if any rule for movements applies to it
+     * @param receipt of the part or unit
      */
     private record Seen(
             long height,
@@ -173,7 +173,7 @@ public class ScanningParts {
                                 unit.stream()
                                         .flatMap(found -> found.parts().stream())
                                         .map(KnownPart::item))),
-                finding.hasRules(Act.RECEIVE) ? receipt(session, gate, part, unit) : Optional.empty());
+                receipt(session, gate, part, unit));
     }
 
     private static Optional<GateMovement> receipt(

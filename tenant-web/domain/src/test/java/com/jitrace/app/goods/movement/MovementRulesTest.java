@@ -230,11 +230,4 @@ class MovementRulesTest {
                 .isEqualTo(NOT_RECORDED);
         WORKS.recorded(WORKS.clerk(AssemblingItems.class, step));
     }
-
-    @Test
-    void noBuiltInRuleCostsAGateAQuery() {
-        MovementRules rules = APPLICATION.the(MovementRules.class);
-
-        assertThat(rules.anyAppliesTo(Movement.Procedure.GATE, Act.RECEIVE)).isFalse();
-    }
 }

@@ -101,6 +101,11 @@ class AuditorTest {
                         "of",
                         "refused",
                         "standings",
+                        "overview",
+                        "export",
+                        "held",
+                        "scopes",
+                        "ofItems",
                         "label",
                         "has",
                         "lambda")
