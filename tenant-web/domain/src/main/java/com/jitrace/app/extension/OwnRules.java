@@ -120,6 +120,12 @@ public final class OwnRules {
         return usedFacts.stream().anyMatch(name -> name.startsWith(start));
     }
 
+    /** Whether an earlier step of this name can change what a rule finds. */
+    public boolean looksBackAt(String step) {
+        return usedFacts.stream().anyMatch(name -> (name + ".").startsWith("last." + step + "."))
+                || file().steps().stream().anyMatch(known -> known.endedBy().contains(step));
+    }
+
     /** Whether it has fields or rules for a step, or for a checkpoint that the step can pass. */
     public boolean concerns(String step) {
         return file().step(step).isPresent()

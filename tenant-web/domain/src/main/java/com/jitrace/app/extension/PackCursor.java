@@ -1,5 +1,6 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.spi.packfile.StepDefinition;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
@@ -9,7 +10,7 @@ import org.hibernate.Session;
 
 /** The last of a brand's final steps that its packs have seen. */
 public record PackCursor(Session session) {
-    /** Empty while no pack is on and the brand has no rules. */
+    /** Empty while no pack is on and the brand has no rules or limits. */
     public Optional<ItemEvent.Id> position() {
         return read("");
     }
@@ -38,7 +39,7 @@ public record PackCursor(Session session) {
 
     /** The same for a new version of the own rules, which begins after its note. */
     public void follow(PackFile own, long leafIndex) {
-        if (!own.rules().isEmpty() || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
+        if (!own.rules().isEmpty() || own.steps().stream().anyMatch(StepDefinition::hasLimits) || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                             leafIndex,

@@ -75,8 +75,9 @@ public final class PackFileEdits {
         return new Edited(shown(file.withFiles(put(file.files(), kind, FileKind::id)), "file." + id, input.shown()), id);
     }
 
-    static Edited rule(PackFile file, RuleInput input) {
-        String id = TypedNames.id(input.id(), input.text(), "rule", one -> file.rule(one).isPresent());
+    /** @param published whose ids stay taken, because they are the codes of refusals and findings */
+    static Edited rule(PackFile file, PackFile published, RuleInput input) {
+        String id = TypedNames.id(input.id(), input.text(), "rule", one -> file.rule(one).or(() -> published.rule(one)).isPresent());
         Optional<RuleDefinition> known = file.rule(id);
         RuleDefinition rule = new RuleDefinition(
                 id,

@@ -1,5 +1,10 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.spi.packfile.Operator;
+import com.jitrace.spi.packfile.FileKind;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.Fact;
 import com.jitrace.app.text.Texts;
 import java.util.stream.Stream;
 import java.util.regex.Pattern;
@@ -35,9 +40,30 @@ final class PackFileFaults {
         if (!retyped.isEmpty()) {
             return retyped;
         }
-        return PackFileValidator.faults(file, PackFileValidator.Author.BRAND).stream()
+        List<FieldFault> faults = PackFileValidator.faults(file, PackFileValidator.Author.BRAND).stream()
                 .map(fault -> worded(fault, texts -> imported ? fault.place() : inForms(file, fault.place(), texts)))
                 .toList();
+        return faults.isEmpty() ? unsatisfiable(file) : faults;
+    }
+
+    /** A rule that requires a closed step or kind of file would stop all new goods. */
+    private static List<FieldFault> unsatisfiable(PackFile file) {
+        Facts facts = file.facts();
+        return file.rules().stream()
+                .filter(rule -> rule.require().stream()
+                        .anyMatch(row -> row.operator() != Operator.EMPTY && isClosed(file, facts.find(row.fact()).orElseThrow())))
+                .map(rule -> FieldFault.worded("", "own-rules.needs-closed", texts -> texts.say("own-rules.needs-closed", rule.text().in(texts.language().locale()))))
+                .toList();
+    }
+
+    private static boolean isClosed(PackFile file, Fact fact) {
+        return switch (fact.scope()) {
+            case FILE -> file.fileKind(fact.key()).filter(FileKind::closed).isPresent();
+            case STEP, LAST ->
+                fact.field().filter(FieldDefinition::closed).isPresent()
+                        || file.step(fact.step()).filter(step -> step.closed() && !step.isOfPlatform()).isPresent();
+            case PRODUCT, LOT, SETTING, ITEM -> false;
+        };
     }
 
     static FieldFault ofImport(PackFileFault fault) {

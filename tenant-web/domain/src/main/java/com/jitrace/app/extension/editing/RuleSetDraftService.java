@@ -79,7 +79,7 @@ public class RuleSetDraftService {
     }
 
     public ListOutcome saveRule(PackFileEdits.RuleInput input) {
-        return change(file -> PackFileEdits.rule(file, input), false);
+        return change(file -> PackFileEdits.rule(file, published(), input), false);
     }
 
     /**

@@ -1,5 +1,6 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.spi.Finding;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.RuleDefinition;
@@ -39,9 +40,26 @@ public final class RuleWording {
         return texts.say(
                 "own-rules.sentence." + form,
                 rule.at().stream().map(this::point).collect(Collectors.joining(texts.say("own-rules.comma"))),
-                texts.say("own-rules.does." + rule.effect()),
+                texts.say(rule.effect() == Finding.Severity.STOP && rule.at().equals(List.of(RuleDefinition.VERDICT)) ? "own-rules.does.advise" : "own-rules.does." + rule.effect()),
                 rows(rule.when()),
                 rows(rule.require()));
+    }
+
+    /** What it does when a value is missing; "" if it compares none. */
+    public String ifMissing(RuleDefinition rule) {
+        if (rule.require().stream().anyMatch(row -> row.operator().needsOperand())) {
+            return texts.say("own-rules.missing.acts");
+        }
+        return rule.when().stream().anyMatch(row -> row.operator().needsOperand()) ? texts.say("own-rules.missing.rests") : "";
+    }
+
+    /** Its message, with the names of the facts that will be filled in. */
+    public String text(RuleDefinition rule) {
+        String text = rule.text().in(language);
+        for (int index = 0; index < rule.arguments().size(); index++) {
+            text = text.replace("{" + index + "}", "[" + label(facts.find(rule.arguments().get(index)).orElseThrow()) + "]");
+        }
+        return text;
     }
 
     /** The name of a step, or of another point at which rules are asked. */

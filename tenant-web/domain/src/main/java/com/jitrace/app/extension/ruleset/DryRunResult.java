@@ -1,5 +1,7 @@
 package com.jitrace.app.extension.ruleset;
 
+import com.jitrace.spi.packfile.RuleDefinition;
+import com.jitrace.spi.Finding;
 import java.util.stream.Stream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -16,6 +18,16 @@ import com.jitrace.chain.entry.CanonicalJson;
  * @param rules those of the draft in its order
  */
 public record DryRunResult(long steps, boolean complete, List<RuleResult> rules) {
+    /** Where unsold items are tried against the rules. */
+    public static final List<String> STEPS_OF_STOCK = List.of("pack", "ship", "sell", "build-in");
+
+    /** A rule that reads what is typed with a step, or where it goes, says nothing about goods at rest. */
+    public static boolean countsStock(RuleDefinition rule) {
+        return rule.effect() == Finding.Severity.STOP
+                && rule.at().stream().anyMatch(STEPS_OF_STOCK::contains)
+                && rule.facts().noneMatch(name -> name.startsWith("step.") && !name.equals("step.back"));
+    }
+
     /**
      * @param steps at which the draft's rule fires
      * @param stepsNow the same for the rule with this id in the version in force

@@ -26,12 +26,6 @@ final class DryRunTally {
 
     private final Map<String, Count> counts = new HashMap<>();
 
-    /** A rule that reads what is typed with a step, or where it goes, says nothing about goods at rest. */
-    static boolean canStopStock(RuleDefinition rule) {
-        return rule.effect() == Finding.Severity.STOP
-                && rule.facts().noneMatch(name -> name.startsWith("step.") && !name.equals("step.back"));
-    }
-
     void countStep(String code, String entry, String goods, String step) {
         Count count = of(code);
         if (count.entries.add(entry) && count.ofSteps.size() < EXAMPLES_MAX) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.insight.industry;
 
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.spi.packfile.Facts;
 import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackCursor;
@@ -101,7 +103,10 @@ public class ReviewingSteps implements Chore {
 
     /** A pack that reacts has said what the brand should hear. */
     private List<PackFinding> review(StepReplay.Replayed one) {
-        List<PackFinding> reactions = calls.reactTo(one.after());
+        boolean failedAtPartner = one.after().pack().isOwn()
+                && !one.step().by().isBrand()
+                && "no".equals(one.step().values().byId().get(Facts.PASSED));
+        List<PackFinding> reactions = failedAtPartner ? List.of(OwnRules.NOT_PASSED) : calls.reactTo(one.after());
         if (!reactions.isEmpty()) {
             return reactions;
         }

@@ -39,7 +39,6 @@ class RuleDryRunJob implements JobHandler {
     private static final int STEPS_MAX = 10_000;
     private static final int STEPS_AT_ONCE_MAX = 100;
     private static final int STOCK_RUNS_MAX = 10_000;
-    private static final List<String> STEPS_OF_STOCK = List.of("ship", "sell", "build-in");
 
     private final Databases databases;
     private final Clock clock;
@@ -118,10 +117,10 @@ class RuleDryRunJob implements JobHandler {
         }
     }
 
-    /** As if the brand sent the items to a new partner, sold them or built them in. */
+    /** As if the brand packed the items, sent them to a new partner, sold them or built them in. */
     private void countStock(OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, DryRunTally tally) {
         Set<String> counted = draft.file().rules().stream()
-                .filter(DryRunTally::canStopStock)
+                .filter(DryRunResult::countsStock)
                 .map(draft.pack()::code)
                 .collect(Collectors.toSet());
         if (counted.isEmpty()) {
@@ -133,7 +132,7 @@ class RuleDryRunJob implements JobHandler {
         for (ItemGroup group : databases.read(brand, session -> contexts.of(session, query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())
-                    .flatMap(item -> STEPS_OF_STOCK.stream()
+                    .flatMap(item -> DryRunResult.STEPS_OF_STOCK.stream()
                             .map(name -> new ProcessStep(name, query.now(), "", "", by, Optional.empty(), Values.NONE))
                             .flatMap(step -> draft.pack().checkStep(step, item.context(), item.circumstances()).stream()))
                     .map(finding -> finding.text().key())

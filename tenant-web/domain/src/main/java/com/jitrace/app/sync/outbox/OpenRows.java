@@ -112,13 +112,12 @@ record OpenRows(Session session) {
                 .list(session, row -> new Unparsed(row.getString(1), row.getString(2)));
     }
 
-    List<Unparsed> withSubjects(String partyId, List<String> subjects) {
+    List<Unparsed> ofParty(String partyId, boolean withSales) {
         return Sql.of(
-                        "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE open_item = ? AND " + IS_OPEN
-                                + " AND party_id = ? AND subject IN (?) ORDER BY id",
-                        NO_SINGLE_ITEM,
-                        partyId,
-                        subjects)
+                        "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE ? AND " + IS_OPEN
+                                + " AND party_id = ? ORDER BY id",
+                        withSales ? Sql.of("open_item >= ?", NO_SINGLE_ITEM) : Sql.of("open_item = ? AND sold_ref = ''", NO_SINGLE_ITEM),
+                        partyId)
                 .list(session, Unparsed.class);
     }
 

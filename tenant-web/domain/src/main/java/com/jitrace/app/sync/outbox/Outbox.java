@@ -194,9 +194,9 @@ public class Outbox {
                 .map(rows -> rows.stream().map(parsed::get).toList());
     }
 
-    /** The statements of all of a party's decisions with these subjects that are not certified yet, oldest first. */
-    public List<Statement> openWith(Session session, String partyId, List<String> subjects) {
-        return new OpenRows(session).withSubjects(partyId, subjects).stream()
+    /** The statements of all of a party's decisions that are not certified yet, oldest first. Sales can be many. */
+    public List<Statement> openOf(Session session, String partyId, boolean withSales) {
+        return new OpenRows(session).ofParty(partyId, withSales).stream()
                 .flatMap(row -> parsed.get(row).statements().stream())
                 .toList();
     }

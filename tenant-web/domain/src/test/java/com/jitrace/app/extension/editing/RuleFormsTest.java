@@ -71,7 +71,7 @@ class RuleFormsTest {
 
     @Test
     void aPartThatARuleNeedsIsNotRemoved() {
-        PackFile withRule = PackFileEdits.rule(FILE, new PackFileEdits.RuleInput(
+        PackFile withRule = PackFileEdits.rule(FILE, FILE, new PackFileEdits.RuleInput(
                         "", List.of("gate"), List.of(), List.of(new Condition("file.en10204", Operator.SET, Operand.NONE)), Finding.Severity.STOP, new Translated("", "缺少证书")))
                 .file();
 

@@ -109,6 +109,8 @@ class OwnRulesIT {
         assertThat(DEALER.distributor.post("sales", sale(pumps, 0)).faults()).containsExactly("x.untested");
         DEALER.distributor.record("sales", sale(pumps, 1));
         DEALER.distributor.record("shipments", pumps.items(0, 0).and("to", BRAND.party));
+        APPLICATION.the(ReviewingSteps.class).run(BRAND.organisation.id());
+        assertThat(ADMIN.list("packs/findings").toString()).contains("own-rules.not-passed", pumps.ref() + "/0");
     }
 
     @Test
@@ -141,6 +143,18 @@ class OwnRulesIT {
         ADMIN.record("packings", pumps.items(1, 2).and("sscc", "040123450000009507"));
         ADMIN.post("steps", test(box, "2")).expect(202);
         assertThat(ADMIN.post("shipments", box.and("to", DEALER.party)).faults()).containsOnly("x.untested");
+    }
+
+    @Test
+    void aStepThatEndsATestCountsBeforeItIsFinal() {
+        publish(BRAND, PARTS.formatted(UNTESTED).replace("\"id\":\"test\",", "\"id\":\"test\",\"endedBy\":[\"receive\"],"));
+        Batch pumps = pumps("24", 1);
+        ADMIN.record("steps", test(pumps.all(), "24"));
+        ADMIN.record("shipments", pumps.all().and("to", DEALER.party));
+
+        DEALER.distributor.post("receipts", pumps.all()).expect(202);
+
+        assertThat(DEALER.distributor.post("sales", sale(pumps, 0)).faults()).containsExactly("x.untested");
     }
 
     @Test
@@ -204,6 +218,7 @@ class OwnRulesIT {
                 PARTS.formatted(UNTESTED.replace("test.passed", "tset.passed")), "rules[1].require[1]: There is no “last.tset.passed”",
                 PARTS.formatted(UNTESTED.replace("\"when\"", "\"wen\"")), "rules[1]: “wen” has no meaning",
                 PARTS.formatted("").replace("\"bar\",\"label\":\"Test", "\"psi\",\"label\":\"Test"), "“test-bar” is published with another type, unit",
+                "{\"format\":1,\"rules\":[" + UNTESTED + "]}", "requires something that takes nothing new",
                 "{\"format\":1,\"name\":\"" + "x".repeat(300_000) + "\"}", "256 kB");
 
         files.forEach((file, cause) -> assertThat(ADMIN.post("rules/draft", file).expect(422).text()).contains(cause));

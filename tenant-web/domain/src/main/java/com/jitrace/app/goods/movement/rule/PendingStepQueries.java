@@ -1,5 +1,14 @@
 package com.jitrace.app.goods.movement.rule;
 
+import java.util.Set;
+import com.jitrace.app.goods.expected.ItemLists;
+import java.util.HashSet;
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import java.util.ArrayList;
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.chain.entry.Unpack;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Movement;
 import com.jitrace.app.sync.projection.AwaitingProjection;
 import java.util.stream.Stream;
 import com.jitrace.app.sync.document.StepDocument;
@@ -33,8 +42,6 @@ import com.jitrace.app.sync.document.Opening;
 /** Finds the organisation's steps that are not final yet, so that a brand's own rules know of a test that failed a moment ago. */
 @ApplicationScoped
 class PendingStepQueries {
-    private static final List<String> SUBJECTS = Stream.of(Act.OBSERVE, Act.ASSEMBLE, Act.DISASSEMBLE).map(Act::written).toList();
-
     private final Databases databases;
     private final Outbox outbox;
     private final ExpectedGoodsReader expected;
@@ -53,16 +60,19 @@ class PendingStepQueries {
         ItemMap<List<ProcessStep>> steps = new ItemMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
         databases.read(self, session -> {
-            List<Event> events = outbox.openWith(session, author.id(), SUBJECTS).stream()
-                    .filter(statement -> statement instanceof Observe || statement instanceof Building)
+            List<Event> events = outbox.openOf(session, author.id(), rules.looksBackAt(Act.SELL.written())).stream()
+                    .filter(Event.class::isInstance)
                     .map(Event.class::cast)
                     .toList();
+            List<Event> relevant = events.stream()
+                    .filter(event -> event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
+                    .toList();
             Map<String, StepDocument> documents = new HashMap<>();
-            Opening.read(session, events.stream().flatMap(event -> event.details().doc().stream()).distinct().toList())
+            Opening.read(session, relevant.stream().flatMap(event -> event.details().doc().stream()).distinct().toList())
                     .forEach(opening -> StepDocument.of(opening).ifPresent(document -> documents.put(opening.commitment(), document)));
-            for (Event event : events) {
+            for (Event event : relevant) {
                 StepDocument document = event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
-                names(session, event, document, rules).forEach((name, items) -> {
+                names(session, event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
                             event.details().at().map(Instant::ofEpochMilli).orElse(now),
@@ -84,24 +94,42 @@ class PendingStepQueries {
     }
 
     /** The items of an entry by the name of their step. */
-    private Map<String, List<BatchItems>> names(Session session, Event event, StepDocument document, OwnRules rules) {
+    private Map<String, List<BatchItems>> names(Session session, Event event, StepDocument document, OwnRules rules, List<Event> pending) {
         if (event instanceof Building building) {
             ItemName item = building.item();
             return Map.of(
                     event.type(), List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
                     event.act() == Act.ASSEMBLE ? "build-in" : "take-out", building.parts().items());
         }
-        return rules.description()
-                .businessStep(document.step())
-                .map(step -> Map.of(step.id(), items(session, ((Observe) event).goods())))
-                .orElse(Map.of());
+        if (event instanceof Packing packing) {
+            return Map.of(event.type(), items(session, packing.contents(), pending));
+        } else if (event instanceof Movement movement) {
+            Packing.Contents goods = switch (movement.goods()) {
+                case Goods.Loose loose -> new Packing.Contents(loose.items(), List.of());
+                case Goods.OfUnit unit -> new Packing.Contents(List.of(), List.of(unit.unit()));
+            };
+            return Map.of(
+                    rules.description().businessStep(document.step()).map(BusinessStep::id).orElse(event.type()),
+                    items(session, goods, pending));
+        }
+        return Map.of();
     }
 
-    private List<BatchItems> items(Session session, Goods goods) {
-        return switch (goods) {
-            case Goods.Loose loose -> loose.items();
-            case Goods.OfUnit unit ->
-                expected.read(session, new ExpectedGoodsReader.Wanted(List.of(), List.of(unit.unit()), false)).contents(unit.unit());
-        };
+    /** What a pending step takes out of a unit was in it at the steps before. */
+    private List<BatchItems> items(Session session, Packing.Contents goods, List<Event> pending) {
+        if (goods.units().isEmpty()) {
+            return goods.items();
+        }
+        Set<String> units = new HashSet<>(goods.units());
+        List<BatchItems> items = new ArrayList<>(goods.items());
+        for (Event event : pending) {
+            if (event instanceof Unpack unpack && units.contains(unpack.unit())) {
+                units.addAll(unpack.contents().units());
+                items.addAll(unpack.contents().items());
+            }
+        }
+        ExpectedGoods now = expected.read(session, new ExpectedGoodsReader.Wanted(List.of(), units, false));
+        units.forEach(unit -> items.addAll(now.contents(unit)));
+        return ItemLists.joined(items.stream());
     }
 }

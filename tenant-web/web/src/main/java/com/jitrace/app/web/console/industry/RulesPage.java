@@ -38,7 +38,7 @@ public class RulesPage {
     public record FieldRow(FieldDefinition field, String step, String label, String belongsTo, String details, boolean shown) {}
 
     /** @param result of the dry run; null before it */
-    public record RuleRow(String id, String text, String sentence, DryRunResult.@Nullable RuleResult result) {}
+    public record RuleRow(String id, String text, String sentence, String ifMissing, boolean countsStock, DryRunResult.@Nullable RuleResult result) {}
 
     private final RuleSetService ruleSets;
     private final RuleSetDraftService drafts;
@@ -104,8 +104,10 @@ public class RulesPage {
         return file().rules().stream()
                 .map(rule -> new RuleRow(
                         rule.id(),
-                        say(rule.text()),
+                        wording().text(rule),
                         wording().sentence(rule),
+                        wording().ifMissing(rule),
+                        DryRunResult.countsStock(rule),
                         results.stream().filter(one -> one.rule().equals(rule.id())).findFirst().orElse(null)))
                 .toList();
     }

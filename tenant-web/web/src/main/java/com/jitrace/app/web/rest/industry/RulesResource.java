@@ -59,7 +59,7 @@ public class RulesResource {
             String id,
             String sentence,
             @Schema(description = "In the dry run: the steps at which it fires") Optional<Long> steps,
-            @Schema(description = "In the dry run: the unsold items that it stops") Optional<Long> stock) {}
+            @Schema(description = "In the dry run: the unsold items that it stops, if they can be counted") Optional<Long> stock) {}
 
     public record RuleDryRunAnswer(String job) {}
 
@@ -89,7 +89,7 @@ public class RulesResource {
                                     .flatMap(run -> run.rules().stream())
                                     .filter(one -> one.rule().equals(rule.id()))
                                     .findFirst();
-                            return new RuleAnswer(rule.id(), wording.sentence(rule), result.map(DryRunResult.RuleResult::steps), result.map(DryRunResult.RuleResult::stock));
+                            return new RuleAnswer(rule.id(), wording.sentence(rule), result.map(DryRunResult.RuleResult::steps), result.filter(one -> DryRunResult.countsStock(rule)).map(DryRunResult.RuleResult::stock));
                         })
                         .toList(),
                 overview.dryRun().map(DryRunResult::steps));
