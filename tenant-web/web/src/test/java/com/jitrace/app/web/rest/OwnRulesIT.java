@@ -49,6 +49,7 @@ class OwnRulesIT {
             "fields":[{"id":"test-bar","of":"product","type":"number","unit":"bar","label":"Test pressure"}],
             "steps":[{"id":"test","label":"Pressure <b>test</b>","fields":[
               {"id":"bar","type":"number","unit":"bar","label":"Pressure","min":{"fact":"product.test-bar"}}]}],
+            "page":["last.test.passed"],
             "rules":[%s]}""";
     private static final String UNTESTED = """
             {"id":"untested","at":["ship","sell"],"when":[["product.test-bar","set"],["step.back","is","no"]],
@@ -183,7 +184,7 @@ class OwnRulesIT {
         publish(BRAND, PARTS.formatted(UNTESTED));
         TestBrand rival = TestBrand.fresh("Tea");
         publish(rival, """
-                {"format":1,"steps":[{"id":"test","label":"Tasting","fields":[{"id":"bar","type":"text","label":"Tea bar"}]}],
+                {"format":1,"steps":[{"id":"test","label":"Tasting","fields":[{"id":"bar","type":"text","label":"Tea bar"}]}],"page":["last.test.bar"],
                 "rules":[{"id":"untested","at":["ship"],"effect":"note","text":"Keep it dry."}]}""");
         Batch pumps = pumps("24", 2);
         Batch tins = rival.released(rival.product("Tea"), 2);
