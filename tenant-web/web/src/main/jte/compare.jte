@@ -5,7 +5,7 @@
   <div class="step" data-testid="compare-step">
     <p class="soft">${text.say("compare.step", comparing.step(), comparing.total())}</p>
     @for(var one : comparing.picture())
-      <p class="pictures"><img src="${one.address()}" alt="${one.words()}" /></p>
+      <p class="pictures"><a href="${one.address()}"><img src="${one.address()}" alt="${one.words()}" /></a></p>
     @endfor
     <p class="look">${comparing.words()}</p>
     <p>${text.say("compare.question")}</p>
@@ -27,8 +27,8 @@
 @if(comparing.step() == 0)
   @if(!page.itemPictures().isEmpty())
     <p>${text.say("compare.item-picture")}</p>
-    <p class="pictures">@for(var one : page.itemPictures())<img src="${one.address()}" alt="${one.words()}" loading="lazy"
-        data-testid="item-picture" />@endfor</p>
+    <p class="pictures">@for(var one : page.itemPictures())<a href="${one.address()}"><img src="${one.address()}"
+        alt="${one.words()}" loading="lazy" data-testid="item-picture" /></a>@endfor</p>
   @endif
   @if(!page.signs().isEmpty())
     <p>${text.say("page.signs")}</p>

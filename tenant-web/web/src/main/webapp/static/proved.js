@@ -46,7 +46,8 @@ function isProductOf(sheet) {
 /** Whether the page has the values and files of the answer, and no others. */
 function hasFactsOf({facts = []}) {
   const rows = [...document.querySelectorAll('#item-facts dl > div')], addresses = facts.map(fact => fact.address);
-  const pictures = [...document.querySelectorAll('#compare img')].map(image => image.getAttribute('src'));
+  const pictures = [...document.querySelectorAll('#compare img, #compare .pictures a')]
+    .map(shown => shown.getAttribute('src') ?? shown.getAttribute('href'));
   return rows.length === facts.length && rows.every((row, at) => tidy(row.textContent) === tidy(facts[at].label + facts[at].text)
     && row.querySelector('a')?.getAttribute('href') === addresses[at])
     && pictures.every(address => addresses.includes(address) || /^\/media\/\w+\/\w+\.jpg$/.test(address));

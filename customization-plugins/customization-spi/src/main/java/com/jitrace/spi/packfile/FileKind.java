@@ -5,13 +5,14 @@ package com.jitrace.spi.packfile;
  *
  * @param closed it takes no new files; stored ones still count
  * @param certificate the certificate in a part's record counts as a file of this kind
+ * @param bySuppliers suppliers may attach it; they always may attach a certificate
  */
-public record FileKind(String id, LocalizedText label, boolean closed, boolean certificate) {
+public record FileKind(String id, LocalizedText label, boolean closed, boolean certificate, boolean bySuppliers) {
     public FileKind(String id, LocalizedText label, boolean closed) {
-        this(id, label, closed, false);
+        this(id, label, closed, false, false);
     }
 
     public FileKind asClosed() {
-        return new FileKind(id, label, true, certificate);
+        return new FileKind(id, label, true, certificate, bySuppliers);
     }
 }

@@ -84,8 +84,8 @@ public final class PackFileReader {
     }
 
     private static FileKind fileKind(JsonPlace kind) {
-        kind.allowOnly("id", "label", "closed", "certificate");
-        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"), kind.flag("certificate"));
+        kind.allowOnly("id", "label", "closed", "certificate", "bySuppliers");
+        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"), kind.flag("certificate"), kind.flag("bySuppliers"));
     }
 
     private static StepDefinition step(JsonPlace step) {

@@ -351,7 +351,7 @@ public enum Header implements Predicate<String> {
     FILE(
             ValueKind.NAME,
             "file(name)?|document|attachment|pdf",
-            "文件名?称?|附件",
+            "文件名?称?|附件|照片",
             "datei(name)?|dokument",
             "(nomdu)?fichier",
             "archivo|fichero"),

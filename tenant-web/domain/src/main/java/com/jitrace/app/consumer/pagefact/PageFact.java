@@ -21,7 +21,7 @@ import com.jitrace.spi.packfile.StepDefinition;
 public record PageFact(OwnRules rules, Fact fact, String value, long entry, List<String> documents, Optional<File> file) {
     /**
      * @param address its path on this site
-     * @param isOfOneItem whether it was recorded for this item alone
+     * @param isOfOneItem whether it is attached to this item alone; never a step's file, which may be a photographed report
      */
     public record File(Kind kind, long bytes, String address, boolean isOfOneItem) {}
 

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.List;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.supply.attachment.HeldFileQueries;
-import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -52,8 +51,7 @@ public record PageFactQueries(Session session, OwnRules rules) {
     }
 
     private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
-        boolean isOfOneItem = attachment.subject() instanceof AttachmentSubject.Items items && items.first() == items.last();
-        return file(attachment.file(), folder, isOfOneItem)
+        return file(attachment.file(), folder, new HeldFileQueries(session).isOfOneItem(attachment))
                 .map(file -> new PageFact(
                         rules, fact, attachment.file(), attachment.leafIndex(), List.of(attachment.document().toString()), Optional.of(file)));
     }
@@ -68,7 +66,7 @@ public record PageFactQueries(Session session, OwnRules rules) {
                         value.text("value"),
                         event.leafIndex(),
                         List.of(sealed.list().toString(), value.toString()),
-                        isFile ? file(value.text("value"), folder, event.first() == event.last()) : Optional.empty()))
+                        isFile ? file(value.text("value"), folder, false) : Optional.empty()))
                 .filter(found -> found.file().isPresent() == isFile));
     }
 

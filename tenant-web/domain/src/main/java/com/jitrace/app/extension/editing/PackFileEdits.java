@@ -26,7 +26,7 @@ public final class PackFileEdits {
     public record OwnStepInput(String id, Translated label, boolean afterSale, List<String> endedBy, boolean resultShown, boolean closed) {}
 
     /** @param id "" for a new one */
-    public record FileKindInput(String id, Translated label, boolean shown, boolean closed, boolean certificate) {}
+    public record FileKindInput(String id, Translated label, boolean shown, boolean closed, boolean certificate, boolean bySuppliers) {}
 
     /** @param id "" for a new one */
     public record RuleInput(String id, List<String> at, List<Condition> when, List<Condition> require, Finding.Severity effect, Translated text) {}
@@ -71,7 +71,7 @@ public final class PackFileEdits {
     static Edited fileKind(PackFile file, FileKindInput input) {
         String id = TypedNames.id(input.id(), input.label(), "file", one -> file.fileKind(one).isPresent());
         FileKind kind = new FileKind(
-                id, TypedNames.text(input.label(), file.fileKind(id).map(FileKind::label).orElse(LocalizedText.EMPTY)), input.closed(), input.certificate());
+                id, TypedNames.text(input.label(), file.fileKind(id).map(FileKind::label).orElse(LocalizedText.EMPTY)), input.closed(), input.certificate(), input.bySuppliers());
         return new Edited(shown(file.withFiles(put(file.files(), kind, FileKind::id)), "file." + id, input.shown()), id);
     }
 

@@ -1,5 +1,10 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import java.util.Set;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.Busy;
+import java.util.concurrent.ConcurrentHashMap;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +36,15 @@ public class ArchiveService {
     static final long BYTES_MAX = 50L << 20;
     static final long UNPACKED_BYTES_MAX = 200L << 20;
 
+    /** Of all pictures together. Decoding takes its time for each pixel, however few bytes a picture has. */
+    static final long MEGAPIXELS_MAX = 1_000;
+
+    private static final int AT_ONCE_MAX = 2;
+    private static final long WAIT_MILLIS_MAX = 1_000;
+
+    /** Not those of single uploads, because a ZIP file can take minutes. */
+    private static final Slots SLOTS = new Slots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+
     /** With folders and the files that systems add. */
     private static final int ENTRIES_MAX = 4 * FILES_MAX;
 
@@ -44,6 +58,7 @@ public class ArchiveService {
 
     public record Refused(Sentence why) implements Outcome {}
 
+    private final Set<OrganisationId> uploading = ConcurrentHashMap.newKeySet();
     private final UnitOfWork unitOfWork;
     private final TakingFiles takingFiles;
 
@@ -53,13 +68,18 @@ public class ArchiveService {
         this.takingFiles = takingFiles;
     }
 
-    /** Throws {@link com.jitrace.app.limit.Busy} when too many files are uploaded at the same time. */
+    /** Throws {@link Busy} while the organisation uploads another ZIP file, or too many others do. */
     public Outcome upload(InputStream upload) {
-        return TakingFiles.SLOTS.work(() -> {
-            try (UploadFile spooled = UploadFile.of(upload, BYTES_MAX)) {
-                return spooled.bytes() > BYTES_MAX ? tooLarge() : unpack(spooled.file());
-            }
-        });
+        OrganisationId sender = unitOfWork.user().organisation();
+        if (!uploading.add(sender)) {
+            throw new Busy(1, 0);
+        }
+        try (Slots.Slot slot = SLOTS.take();
+                UploadFile spooled = UploadFile.of(upload, BYTES_MAX)) {
+            return spooled.bytes() > BYTES_MAX ? tooLarge() : unpack(spooled.file());
+        } finally {
+            uploading.remove(sender);
+        }
     }
 
     private Outcome unpack(Path file) {
@@ -75,6 +95,8 @@ public class ArchiveService {
                 return new Refused(Sentence.of("archive.empty"));
             } else if (files.size() > FILES_MAX || files.stream().mapToDouble(ZipEntry::getSize).sum() > UNPACKED_BYTES_MAX) {
                 return tooLarge();
+            } else if (pixels(zip, files) > MEGAPIXELS_MAX * 1_000_000) {
+                return new Refused(Sentence.of("archive.too-many-pixels", MEGAPIXELS_MAX));
             }
             List<ArchiveEntry> entries = new ArrayList<>();
             for (ZipEntry entry : files) {
@@ -90,17 +112,30 @@ public class ArchiveService {
         }
     }
 
-    /** Reads no more than the directory states, whatever the entry unpacks to. */
-    private TakingFiles.Taking take(ZipFile zip, ZipEntry entry) throws IOException {
-        if (entry.getSize() > Kind.PDF.bytesMax()) {
-            return TakingFiles.tooLarge(Kind.PDF);
+    private static long pixels(ZipFile zip, List<? extends ZipEntry> files) throws IOException {
+        long pixels = 0;
+        for (ZipEntry entry : files) {
+            if (entry.getSize() <= Redrawn.UPLOAD_BYTES_MAX) {
+                pixels += Redrawn.pixelsToDecode(content(zip, entry));
+            }
         }
+        return pixels;
+    }
+
+    private TakingFiles.Taking take(ZipFile zip, ZipEntry entry) throws IOException {
+        return entry.getSize() > Kind.PDF.bytesMax()
+                ? TakingFiles.tooLarge(Kind.PDF)
+                : takingFiles.examineDocument(unitOfWork.user(), new ByteArrayInputStream(content(zip, entry)));
+    }
+
+    /** Reads no more than the directory states, whatever the entry unpacks to. */
+    private static byte[] content(ZipFile zip, ZipEntry entry) throws IOException {
         try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
             byte[] content = in.readNBytes((int) Math.max(0, entry.getSize()));
             if (in.getChecksum().getValue() != entry.getCrc()) {
                 throw new ZipException("an entry does not fit its checksum");
             }
-            return takingFiles.examineDocument(unitOfWork.user(), new ByteArrayInputStream(content));
+            return content;
         }
     }
 

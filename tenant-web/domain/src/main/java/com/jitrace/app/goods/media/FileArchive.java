@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media;
 
+import java.util.function.Predicate;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Translated;
 import java.util.Set;
@@ -84,17 +85,26 @@ public final class FileArchive {
                 .orElseGet(() -> new Found(entry.hash(), withoutFolders(cell.strip())));
     }
 
-    /** A sheet may have more folders than the ZIP file, or fewer. */
+    /** A sheet may have more folders than the ZIP file, or fewer, but no others: each heat may have its own "cert.pdf". */
     private Set<ArchiveEntry> candidates(String path) {
         Set<ArchiveEntry> named = byName.getOrDefault(withoutFolders(path), byStem.getOrDefault(withoutFolders(path), Set.of()));
-        if (named.size() < 2 || !path.contains("/")) {
+        String wanted = folders(path);
+        if (wanted.isEmpty()) {
             return named;
         }
-        Set<ArchiveEntry> inFolder = named.stream()
-                .filter(entry -> entry.readings()
-                        .map(FileArchive::folded)
-                        .anyMatch(own -> ("/" + own).endsWith("/" + path) || (own.contains("/") && path.endsWith("/" + own))))
+        Set<ArchiveEntry> inFolder = withFolders(named, own -> !own.isEmpty() && (own.endsWith(wanted) || wanted.endsWith(own)));
+        return inFolder.isEmpty() ? withFolders(named, String::isEmpty) : inFolder;
+    }
+
+    private static Set<ArchiveEntry> withFolders(Set<ArchiveEntry> entries, Predicate<String> fitting) {
+        return entries.stream()
+                .filter(entry -> entry.readings().map(FileArchive::folded).map(FileArchive::folders).anyMatch(fitting))
                 .collect(Collectors.toSet());
-        return inFolder.isEmpty() ? named : inFolder;
+    }
+
+    /** Like "/a/b/", or "". */
+    private static String folders(String path) {
+        String folders = path.substring(0, path.lastIndexOf('/') + 1).replaceFirst("^[./]*/", "");
+        return folders.isEmpty() ? "" : "/" + folders;
     }
 }

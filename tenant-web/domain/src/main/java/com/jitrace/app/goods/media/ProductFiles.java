@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.media;
 
+import com.jitrace.app.goods.media.kind.Kind;
 import java.util.Objects;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -29,11 +30,12 @@ public class ProductFiles {
         this.clock = clock;
     }
 
-    /** The files of an organisation, newest first. */
+    /** The documents and videos of an organisation, newest first. Attached pictures would push them out of the list. */
     public List<MediaFile> all(OrganisationId organisation) {
         return databases.of(
                 organisation,
-                session -> session.createQuery("from MediaFile f order by f.addedAt desc, f.hash", MediaFile.class)
+                session -> session.createQuery("from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash", MediaFile.class)
+                        .setParameter("picture", Kind.JPEG.mediaType())
                         .setMaxResults(LISTED_MAX)
                         .list());
     }

@@ -70,6 +70,17 @@ record Redrawn(byte[] jpeg, int width, int height) {
                 : SLOTS.work(() -> redraw(upload, format.get(), header, PIXELS_MAX));
     }
 
+    /** By the header alone; 0 for what {@link #of} refuses without decoding it. */
+    static long pixelsToDecode(byte[] upload) {
+        Optional<Format> format = format(upload);
+        try {
+            long pixels = format.isEmpty() ? 0 : SampledPicture.pixels(upload, reader(format.get()));
+            return pixels > 0 && pixels <= PIXELS_MAX ? pixels : 0;
+        } catch (IOException | RuntimeException damaged) {
+            return 0;
+        }
+    }
+
     /** The format by the first bytes; the file name does not matter. */
     private static Optional<Format> format(byte[] b) {
         if (b.length < 16) {

@@ -51,9 +51,7 @@ final class SampledPicture {
      */
     static <T> Optional<T> read(byte[] upload, ImageReader reader, long pixelsMax, Reduction<T> reduction)
             throws IOException {
-        try (ImageInputStream in = reader.getOriginatingProvider() instanceof WebPImageReaderSpi
-                ? new BoundedWebp(upload)
-                : ImageIO.createImageInputStream(new ByteArrayInputStream(upload))) {
+        try (ImageInputStream in = input(upload, reader)) {
             reader.setInput(in, true, true);
             int width = reader.getWidth(0);
             int height = reader.getHeight(0);
@@ -70,6 +68,22 @@ final class SampledPicture {
         } finally {
             reader.dispose();
         }
+    }
+
+    /** As the header states them. Ends the reader. */
+    static long pixels(byte[] upload, ImageReader reader) throws IOException {
+        try (ImageInputStream in = input(upload, reader)) {
+            reader.setInput(in, true, true);
+            return (long) reader.getWidth(0) * reader.getHeight(0);
+        } finally {
+            reader.dispose();
+        }
+    }
+
+    private static ImageInputStream input(byte[] upload, ImageReader reader) throws IOException {
+        return reader.getOriginatingProvider() instanceof WebPImageReaderSpi
+                ? new BoundedWebp(upload)
+                : ImageIO.createImageInputStream(new ByteArrayInputStream(upload));
     }
 
     /** For the sampled pixels, and for two copies with four bytes a pixel that scaling may make. */

@@ -59,9 +59,10 @@ public class AttachmentAccess {
     }
 
     private AttachmentScope scope(Party party) {
+        AttachmentKinds kinds = new AttachmentKinds(packs.of(party.tenant()).own().file().files());
         return new AttachmentScope(
                 party,
                 organisations.find(party.tenant()).map(Organisation::name).orElse(""),
-                new AttachmentKinds(packs.of(party.tenant()).own().file().files()));
+                party.tenant().equals(party.organisation()) ? kinds : kinds.forSuppliers());
     }
 }

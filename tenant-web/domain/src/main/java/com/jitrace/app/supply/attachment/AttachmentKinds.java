@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
+import java.util.stream.Collectors;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
 import java.util.stream.Stream;
 import java.util.Optional;
@@ -20,6 +22,17 @@ public record AttachmentKinds(List<FileKind> declared) {
             ids.add(CERTIFICATE);
         }
         return ids;
+    }
+
+    /** A supplier must not publish on the brand's pages, or satisfy the brand's own checks, unless the brand says so. */
+    AttachmentKinds forSuppliers() {
+        return new AttachmentKinds(declared.stream()
+                .map(kind -> kind.bySuppliers() || kind.certificate() || kind.id().equals(CERTIFICATE) ? kind : kind.asClosed())
+                .toList());
+    }
+
+    String openLabels(Language language) {
+        return open().stream().map(id -> label(id).in(language)).collect(Collectors.joining(", "));
     }
 
     public Translated label(String id) {

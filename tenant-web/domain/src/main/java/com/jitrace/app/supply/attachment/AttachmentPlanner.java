@@ -48,7 +48,13 @@ class AttachmentPlanner {
                 .collect(Collectors.toSet()));
         return unitOfWork.readDatabaseOf(scope.brand(), session -> {
             SubjectFinder finder = new SubjectFinder(scope, items, subjects);
-            Set<List<Object>> attached = new AttachmentRepository(session).ofFiles(uploaded).stream()
+            List<FileAttachment> known = new AttachmentRepository(session).ofFiles(uploaded);
+            // only the brand may bring back what it withdrew
+            Map<String, List<FileAttachment>> barred = known.stream()
+                    .filter(one -> one.withdrawnAt() > 0 && !scope.isOwn())
+                    .collect(Collectors.groupingBy(FileAttachment::file));
+            Set<List<Object>> attached = known.stream()
+                    .filter(one -> one.withdrawnAt() == 0)
                     .map(one -> List.<Object>of(one.kind(), one.file(), one.subject()))
                     .collect(Collectors.toCollection(HashSet::new));
             List<AttachmentPlan.Draft> drafts = new ArrayList<>();
@@ -59,8 +65,13 @@ class AttachmentPlanner {
                     if (!uploaded.contains(request.file())) {
                         throw new SubjectFinder.NotFound("file", "attachment.not-uploaded");
                     }
-                    finder.find(request).forEach(subject -> drafts.add(
-                            new AttachmentPlan.Draft(request, kind, subject, attached.add(List.of(kind, request.file(), subject)))));
+                    for (AttachmentSubject subject : finder.find(request)) {
+                        List<Object> key = List.of(kind, request.file(), subject);
+                        if (!attached.contains(key) && covers(barred.getOrDefault(request.file(), List.of()), kind, subject)) {
+                            throw new SubjectFinder.NotFound("file", "attachment.brand-withdrew");
+                        }
+                        drafts.add(new AttachmentPlan.Draft(request, kind, subject, attached.add(key)));
+                    }
                 } catch (SubjectFinder.NotFound e) {
                     faults.add(e.fault().inLine(request.line()));
                 }
@@ -69,11 +80,16 @@ class AttachmentPlanner {
         });
     }
 
+    private static boolean covers(List<FileAttachment> attachments, String kind, AttachmentSubject subject) {
+        return attachments.stream().anyMatch(one -> one.kind().equals(kind) && one.subject().overlaps(subject));
+    }
+
     private static String kind(AttachmentKinds kinds, String typed) throws SubjectFinder.NotFound {
         if (typed.isEmpty() && kinds.open().size() == 1) {
             return kinds.open().getFirst();
         }
-        return kinds.find(typed).orElseThrow(() -> new SubjectFinder.NotFound("kind", "attachment.kind-unknown", String.join(", ", kinds.open())));
+        return kinds.find(typed).orElseThrow(() -> new SubjectFinder.NotFound(FieldFault.worded(
+                "kind", "attachment.kind-unknown", texts -> texts.say("attachment.kind-unknown", kinds.openLabels(texts.language())))));
     }
 
     /** By the texts of their codes. */

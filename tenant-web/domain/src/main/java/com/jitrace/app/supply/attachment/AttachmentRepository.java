@@ -40,29 +40,38 @@ record AttachmentRepository(Session session) {
         return row;
     }
 
-    /** Like all that follow: without the withdrawn ones. */
+    /** Like all that do not say otherwise: without the withdrawn ones. */
     List<FileAttachment> ofItems(String ref, Run.Span items) {
         return select(Sql.of("attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0", ref, items.last(), items.first()));
     }
 
     List<FileAttachment> ofLot(String id) {
-        return withAny("lot_id", List.of(id));
+        return withAny("attachment WHERE lot_id IN (?) AND withdrawn_at = 0", List.of(id));
     }
 
     /** Of any maker. */
     List<FileAttachment> ofHeats(Collection<String> numbers) {
-        return withAny("heat", numbers);
+        return withAny("attachment WHERE heat IN (?) AND withdrawn_at = 0", numbers);
     }
 
+    boolean isOnlyOf(String hash, AttachmentSubject.Items items) {
+        return Sql.of(
+                        "SELECT EXISTS (SELECT 1 FROM attachment WHERE file_hash = ? AND withdrawn_at = 0"
+                                + " AND NOT (ref = ? AND first_index = ? AND last_index = ?))",
+                        Sql.ascii(hash), items.ref(), items.first(), items.last())
+                .number(session) == 0;
+    }
+
+    /** Also the withdrawn ones. */
     List<FileAttachment> ofFiles(Collection<String> hashes) {
-        return withAny("file_hash", hashes);
+        return withAny("attachment WHERE file_hash IN (?)", hashes);
     }
 
-    private List<FileAttachment> withAny(String column, Collection<String> values) {
+    private List<FileAttachment> withAny(String source, Collection<String> values) {
         List<String> all = values.stream().filter(value -> !value.isEmpty()).distinct().toList();
         return IntStream.iterate(0, from -> from < all.size(), from -> from + VALUES_PER_QUERY_MAX)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + VALUES_PER_QUERY_MAX)))
-                .flatMap(some -> select(Sql.of("attachment WHERE " + column + " IN (?) AND withdrawn_at = 0", some)).stream())
+                .flatMap(some -> select(Sql.of(source, some)).stream())
                 .toList();
     }
 

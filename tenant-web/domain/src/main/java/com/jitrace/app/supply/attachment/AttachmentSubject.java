@@ -6,8 +6,17 @@ import java.util.Locale;
 
 /** What a file belongs to. */
 public sealed interface AttachmentSubject {
+    default boolean overlaps(AttachmentSubject other) {
+        return equals(other);
+    }
+
     /** Neighbouring items of one batch. */
     record Items(String ref, int first, int last) implements AttachmentSubject {
+        @Override
+        public boolean overlaps(AttachmentSubject other) {
+            return other instanceof Items items && ref.equals(items.ref) && first <= items.last && items.first <= last;
+        }
+
         /** Like {@code 7F3KQ/0-11}. */
         public String name() {
             return ref + "/" + first + (last > first ? "-" + last : "");

@@ -48,6 +48,13 @@ public class HeldFileQueries implements FileFacts {
                 .filter(one -> !one.isPending()));
     }
 
+    /** Whether its file is attached to one item, and to nothing else. */
+    public boolean isOfOneItem(FileAttachment attachment) {
+        return attachment.subject() instanceof AttachmentSubject.Items items
+                && items.first() == items.last()
+                && new AttachmentRepository(session).isOnlyOf(attachment.file(), items);
+    }
+
     private static List<FileAttachment> newestFirst(Stream<FileAttachment> attachments) {
         return attachments.distinct()
                 .sorted(Comparator.comparingLong(FileAttachment::addedAt).thenComparingLong(FileAttachment::leafIndex).reversed())

@@ -26,8 +26,12 @@ final class SubjectFinder {
         private final transient FieldFault fault;
 
         NotFound(String field, String key, Object... arguments) {
-            super(key, null, false, false);
-            this.fault = FieldFault.of(field, key, arguments);
+            this(FieldFault.of(field, key, arguments));
+        }
+
+        NotFound(FieldFault fault) {
+            super(fault.code(), null, false, false);
+            this.fault = fault;
         }
 
         FieldFault fault() {

@@ -31,19 +31,26 @@ public class ReadingGateAnswers {
     /** They say what to scan next, and nothing about the part. */
     private static final Set<Reason> FOR_THE_CLERK = Set.of(Reason.IN_UNIT, Reason.SAMPLE_IN_UNIT);
 
-    /** Parts that only wait for the clerk are left out. */
+    /**
+     * Parts that only wait for the clerk are left out. Only a rule's words are read, because those of other decisions are a clerk's. They lose the
+     * item's name in front, so that the parts of a batch stay together.
+     */
     private static final String DECISIONS = """
-        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.changed_at)
+        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.changed_at),
+            REGEXP_REPLACE(COALESCE(r.words, ''), '^[0-9A-Za-z/-]+: ', '') AS rule_text
         FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
         JOIN receiving_part s ON s.ref = d.ref
+        LEFT JOIN receiving_scan r ON r.id = s.scan_id AND r.reasons IN ('AGAINST_RULE', 'AGAINST_RULE ACCEPTED_OFFLINE')
         WHERE a.party_id = ? AND s.changed_at > ?
-          AND (s.state IN ('IN', 'RETURNED') OR s.state = 'ASIDE' AND s.refused_for <> '' AND s.reasons <> '')
-        GROUP BY p.name, s.ref, s.findings, s.reasons, s.changed_at DIV 86400000""";
+          AND (s.state IN ('IN', 'RETURNED')
+            OR s.state = 'ASIDE' AND (s.refused_for <> '' AND s.reasons <> '' OR s.reasons LIKE '%AGAINST_RULE%'))
+        GROUP BY p.name, s.ref, s.findings, s.reasons, rule_text, s.changed_at DIV 86400000""";
 
     /**
      * Parts of a batch with the same decision on one day.
      *
      * @param among from the lowest to the highest of their indices
+     * @param ruleText of the rule that keeps them out, or ""
      */
     public record GateAnswer(
             String customer,
@@ -54,7 +61,8 @@ public class ReadingGateAnswers {
             List<Finding> findings,
             int parts,
             Run.Span among,
-            long at) {}
+            long at,
+            String ruleText) {}
 
     private final Databases databases;
     private final Organisations organisations;
@@ -100,6 +108,7 @@ public class ReadingGateAnswers {
                                 Finding.read(row.getString(3)),
                                 row.getInt(5),
                                 new Run.Span(row.getInt(6), row.getInt(7)),
-                                row.getLong(8))));
+                                row.getLong(8),
+                                row.getString(9))));
     }
 }

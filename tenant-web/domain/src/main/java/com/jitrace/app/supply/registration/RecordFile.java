@@ -40,9 +40,11 @@ record RecordFile(Table table) {
     static final int HEADER_CHARACTERS_MAX = 200;
 
     private static final List<String> FIELDS = List.of("code", "serial", "certificate");
-    /** A characteristic of the same name goes first. */
-    private static final Map<String, Header> BY_DICTIONARY =
-            Map.of("lot", Header.LOT, "serial", Header.SERIAL, "certificate", Header.CERTIFICATE);
+    /** A characteristic of the same name goes first. Of a field's headers, the first that the file has counts. */
+    private static final Map<String, List<Header>> BY_DICTIONARY = Map.of(
+            "lot", List.of(Header.LOT, Header.HEAT),
+            "serial", List.of(Header.SERIAL),
+            "certificate", List.of(Header.CERTIFICATE));
 
     private static final Predicate<String> CHANGES_MEANING = Header.STATUS
             .or(Header.REJECTED)
@@ -99,10 +101,11 @@ record RecordFile(Table table) {
     RecordFile readAs(Specification specification) {
         Map<Integer, String> renamed = new TreeMap<>();
         BY_DICTIONARY.forEach((field, usual) -> {
-            int[] columns = IntStream.range(0, header().size())
-                    .filter(column -> usual.test(header().get(column)))
-                    .filter(column -> !TypedValues.isCharacteristic(specification, withoutUnit(header().get(column))))
-                    .toArray();
+            int[] columns = usual.stream()
+                    .map(one -> columns(one, specification))
+                    .filter(found -> found.length > 0)
+                    .findFirst()
+                    .orElse(new int[0]);
             if (columns.length == 1
                     && header().stream().noneMatch(field::equalsIgnoreCase)
                     && !TypedValues.isCharacteristic(specification, field)) {
@@ -110,6 +113,13 @@ record RecordFile(Table table) {
             }
         });
         return renamed.isEmpty() ? this : new RecordFile(renamed(table, renamed));
+    }
+
+    private int[] columns(Header usual, Specification specification) {
+        return IntStream.range(0, header().size())
+                .filter(column -> usual.test(header().get(column)))
+                .filter(column -> !TypedValues.isCharacteristic(specification, withoutUnit(header().get(column))))
+                .toArray();
     }
 
     /** Another word for the code counts only in a file without "code", since it may be the name of a characteristic. */

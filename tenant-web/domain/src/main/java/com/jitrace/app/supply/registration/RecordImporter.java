@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.table.Header;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.FileArchive;
@@ -146,6 +147,7 @@ public class RecordImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) throws UnreadableTable {
+        check.askAbout(Header.HEAT);
         Table table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
         RecordFile file = RecordFile.of(table.withRows(rows)

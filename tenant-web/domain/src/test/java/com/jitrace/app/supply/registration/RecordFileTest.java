@@ -144,6 +144,8 @@ class RecordFileTest {
         "Lot No.,lot",
         "Charge,lot",
         "批号,lot",
+        "炉号,lot",
+        "Heat No.,lot",
         "Serial number,serial",
         "S/N,serial",
         "Colour,Colour"

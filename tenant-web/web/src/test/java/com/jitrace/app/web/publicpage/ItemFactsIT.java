@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.testing.TestRules;
@@ -42,10 +43,12 @@ class ItemFactsIT {
     private static final String SHOWN = """
             "last.tasting.passed","last.tasting.score","last.tasting.report","last.ship.lorry","file.picture","file.organic\"""";
 
+    private static final AtomicInteger PHOTOGRAPHED = new AtomicInteger();
+
     private final Batch tins = BRAND.issued(BRAND.product("Tin"), 3);
     private final byte[] report = SampleFiles.document("report " + tins.ref());
     private final String secret = SampleFiles.upload(BRAND.user, SampleFiles.document("secret " + tins.ref()));
-    private final String picture = SampleFiles.upload(BRAND.user, SampleFiles.picture(0x336633));
+    private final String picture = SampleFiles.upload(BRAND.user, SampleFiles.picture(0x336633 + 8 * PHOTOGRAPHED.incrementAndGet()));
     private final String otherPicture = SampleFiles.upload(BRAND.user, SampleFiles.picture(0xcc3333));
 
     private static void show(String page) {
@@ -122,6 +125,19 @@ class ItemFactsIT {
         BRAND.user.record("steps", tins.items(0, 0).and("step", "x.blending"));
         assertThat(facts(0)).containsExactly("file.picture", "file.organic");
         assertThat(page(0, "lang=en")).doesNotContain("Secret blending");
+    }
+
+    @Test
+    void onlyAPictureThatIsAttachedToOneItemAloneLeadsTheComparison() {
+        assertThat(page(0, "lang=en")).contains(picture + ".jpg\"><img", "item-picture");
+        assertThat(BRAND.user.get("media").text()).contains(secret).doesNotContain(picture);
+
+        String photographedReport = SampleFiles.upload(BRAND.user, SampleFiles.picture(0xeeeeee));
+        BRAND.user.record(
+                "steps", tins.items(0, 0).and("step", "x.tasting").and("attributes", Body.of("x.score", "90").and("x.report", photographedReport)));
+        attach("picture", picture, Body.codes(tins.code(1)));
+
+        assertThat(page(0, "lang=en")).contains(picture, photographedReport).doesNotContain("item-picture");
     }
 
     @Test

@@ -1,5 +1,11 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.web.testing.TestPartner;
+import java.io.InputStream;
+import com.jitrace.app.goods.media.ArchiveService;
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.web.testing.TestBrand;
@@ -45,6 +51,47 @@ class ArchivesIT {
                 Role.BRAND_USER, () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id).find(cell));
 
         assertThat(found).isInstanceOfSatisfying(FileArchive.Found.class, file -> assertThat(file.hash()).isEqualTo(Hash.over(PDF).hex()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"H1/cert.pdf,true", "./H1/cert,true", "all/H1/cert.pdf,true", "cert.pdf,true", "H3/cert.pdf,false", "XH1/cert.pdf,false"})
+    void aCellDoesNotGetTheFileOfAnotherFolder(String cell, boolean isFound) {
+        String id = SampleFiles.archive(BRAND.user, Map.of("H1/cert.pdf", PDF));
+
+        FileArchive.Lookup found = BRAND.organisation.as(
+                Role.BRAND_USER, () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id).find(cell));
+
+        assertThat(found instanceof FileArchive.Missing missing ? missing.code() : "found").isEqualTo(isFound ? "found" : "archive.no-such-file");
+    }
+
+    @Test
+    void tooManyPixelsAreRefusedByTheHeadersAlone() {
+        byte[] png = SampleFiles.picture(1);
+        int offsetOfWidth = 16;
+        ByteBuffer.wrap(png).position(offsetOfWidth).putInt(9_900).putInt(9_900);
+
+        assertThat(upload(zipOf(11, png)).faults()).containsExactly("archive.too-many-pixels");
+    }
+
+    @Test
+    void anOrganisationUploadsOneZipFileAtATimeAndHoldsUpNobodyElse() {
+        byte[] zip = zipOf(1, PDF);
+        TestPartner other = BRAND.partner();
+        InputStream slow = new InputStream() {
+            @Override
+            public int read() {
+                upload(zip).expect(503);
+                other.supplier.upload("archives", "application/zip", zip).expect(201);
+                return -1;
+            }
+        };
+
+        ArchiveService.Outcome first = BRAND.organisation.as(
+                Role.BRAND_USER,
+                () -> TestApplication.running().the(ArchiveService.class).upload(new SequenceInputStream(slow, new ByteArrayInputStream(zip))));
+
+        assertThat(first).isInstanceOf(ArchiveService.Stored.class);
+        upload(zip).expect(201);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.supply.receiving.ReadingGateAnswers;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.supply.dossier.MakingDossiers;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +45,8 @@ class AttachmentsIT {
     static void requireCertificates() {
         TestRules.publish(BRAND.organisation.person(Role.BRAND_ADMIN), """
                 {"format":1,"name":"Pumps",
-                 "files":[{"id":"en10204","label":"EN 10204 certificate","certificate":true},{"id":"report","label":"Report"}],
+                 "files":[{"id":"en10204","label":"EN 10204 certificate","certificate":true},{"id":"report","label":"Report","bySuppliers":true},
+                          {"id":"approval","label":"Approval"}],
                  "rules":[{"id":"no-certificate","at":["gate","build-in"],"require":[["file.en10204","set"]],"effect":"stop","text":"No certificate."},
                           {"id":"no-report","at":["sell"],"require":[["file.report","set"]],"effect":"stop","text":"No report."}]}""");
     }
@@ -116,6 +118,62 @@ class AttachmentsIT {
 
         attach(FOUNDRY.supplier, "en10204", pdf, Body.codes(castings.code(1))).expect(200);
         TestGate.assertDecision(gate.scan(castings.code(2)), "ACCEPT");
+    }
+
+    @Test
+    void aSupplierLearnsWhichRuleKeepsItsPartOutButNoRemarkOfAClerk() {
+        deliver(supply, 0, supply.record(0, "A"));
+        deliver(supply, 1, supply.record(1, "B"));
+        deliver(supply, 2, supply.record(2, "C").and("certificate", SampleFiles.upload(FOUNDRY.supplier, pdf)));
+        TestGate gate = TestGate.open(BRAND, castings.product());
+        gate.scan(castings.code(0));
+        gate.scan(castings.code(1));
+        gate.putAside(gate.scan(castings.code(2)), "rusty as always");
+
+        assertThat(FOUNDRY.organisation.as(Role.SUPPLIER, () -> APPLICATION.the(ReadingGateAnswers.class).newest()))
+                .filteredOn(answer -> answer.ref().equals(castings.ref()))
+                .map(answer -> answer.parts() + " " + answer.decision() + " " + answer.ruleText())
+                .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");
+        Sql againstRating = Sql.of("SELECT refused_for FROM receiving_part WHERE ref = ? AND item_index = 0", castings.ref());
+        assertThat(APPLICATION.the(Databases.class).of(BRAND.organisation.id(), againstRating::texts)).containsExactly("");
+    }
+
+    @Test
+    void theHeatInASheetOfPartsIsTheirLotAndBesideALotItIsAskedAbout() {
+        String row = "\n" + castings.code(0) + ",10," + heat;
+        assertThat(FOUNDRY.supplier.csv("partrecords/imports", "code,length [mm],炉号,批号,finish" + row + ",L1,matt").text()).contains("ignore=炉号");
+
+        JsonObject run = FOUNDRY.supplier.csv("partrecords/imports", "code,length [mm],炉号" + row).expect(201).object();
+        FOUNDRY.supplier.post("partrecords/imports/" + run.getString("id") + "/commits", Body.EMPTY.in(TestPartner.REGION)).expect(202);
+        APPLICATION.settleAndPublish();
+        FOUNDRY.delivers(castings.items(0, 0));
+        attach(FOUNDRY.supplier, "en10204", pdf, Body.of("heat", heat)).expect(200);
+        TestGate.assertDecision(TestGate.open(BRAND, castings.product()).scan(castings.code(0)), "ACCEPT");
+    }
+
+    @Test
+    void onlyTheBrandBringsBackAFileThatItWithdrew() {
+        FOUNDRY.supplier.record("partrecords", supply.record(0, "A"));
+        deliver(supply, 1, supply.record(1, "B"));
+        Body both = Body.codes(castings.code(0), castings.code(1));
+        String id = attach(FOUNDRY.supplier, "en10204", pdf, both).expect(200).object().getJsonArray("ids").getString(0);
+        BRAND.user.send("DELETE", "attachments/" + id).expect(204);
+
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both).faults()).containsExactly("attachment.brand-withdrew");
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, Body.codes(castings.code(1))).faults()).containsExactly("attachment.brand-withdrew");
+        attach(FOUNDRY.supplier, "report", pdf, both).expect(200);
+        assertThat(attach(BRAND.user, "en10204", pdf, both).expect(200).object().getJsonArray("ids")).hasSize(1);
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both).expect(200).object().getJsonArray("ids")).isEmpty();
+    }
+
+    @Test
+    void aSupplierAttachesOnlyCertificatesAndTheKindsThatTheBrandAllows() {
+        Reply refused = attach(FOUNDRY.supplier, "approval", pdf, Body.of("heat", heat));
+
+        assertThat(refused.faults()).containsExactly("attachment.kind-unknown");
+        assertThat(refused.text()).contains("EN 10204 certificate, Report.");
+        assertThat(FOUNDRY.supplier.list("attachments/kinds").toString()).contains("report").doesNotContain("approval");
+        attach(BRAND.user, "approval", pdf, Body.codes(castings.code(0))).expect(200);
     }
 
     @Test

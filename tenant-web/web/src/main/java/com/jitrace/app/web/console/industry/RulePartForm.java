@@ -99,6 +99,7 @@ public class RulePartForm {
                 edited.fileKind(id).ifPresent(kind -> {
  putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all);
  all.put("certificate", tick(kind.certificate()));
+ all.put("by-suppliers", tick(kind.bySuppliers()));
 });
         }
         return all;
@@ -209,7 +210,7 @@ public class RulePartForm {
         return messages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
-                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"), isTicked("certificate"))));
+                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"), isTicked("certificate"), isTicked("by-suppliers"))));
     }
 
     public @Nullable String importFile() throws IOException {

@@ -150,10 +150,10 @@ class MediaRestIT {
 
         Reply library = BRAND.user.get("media");
         assertThat(library.text()).contains(named, again).doesNotContain(unnamed);
-        assertThat(library.object().getInt("bytes"))
-                .isEqualTo(library.rows("files").stream()
-                        .mapToInt(file -> file.getInt("bytes"))
-                        .sum());
+        long stored = TestApplication.running()
+                .the(Databases.class)
+                .of(BRAND.organisation.id(), Sql.of("SELECT SUM(bytes) FROM media_file")::number);
+        assertThat(library.object().getInt("bytes")).isEqualTo(stored);
         assertThat(name(unnamed).faults()).containsExactly("product.unknown-file");
     }
 
