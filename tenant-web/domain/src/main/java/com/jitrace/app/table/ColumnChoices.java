@@ -30,7 +30,9 @@ public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, 
         /** It is left out, and so are the rows that it marks. */
         SKIP_ROWS,
         /** It was left out of an earlier file, which says nothing about the rows that it marks in this one. */
-        LEFT_OUT_BEFORE
+        LEFT_OUT_BEFORE,
+        /** It was matched in an earlier file, and nobody has seen its values in this one. */
+        MATCHED_BEFORE
     }
 
     public ColumnChoices {
@@ -68,6 +70,13 @@ public record ColumnChoices(Map<String, Integer> columns, Set<Integer> leftOut, 
         Map<String, Integer> matched = new HashMap<>(columns);
         matched.values().removeIf(column -> column < 0);
         return new ColumnChoices(matched, Set.of());
+    }
+
+    /** The same choices, when they are taken over from an earlier file. */
+    public ColumnChoices remembered() {
+        Map<Integer, Answer> all = new HashMap<>(answers);
+        matches().columns.values().forEach(column -> all.put(column, Answer.MATCHED_BEFORE));
+        return new ColumnChoices(columns, leftOut, all);
     }
 
     /** What holds for another file with the same header, whatever its values are. */

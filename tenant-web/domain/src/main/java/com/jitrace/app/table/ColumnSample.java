@@ -9,6 +9,7 @@ public record ColumnSample(List<String> cells) {
     private static final int CELLS_MAX = 200;
     private static final int IDENTIFIER_CHARACTERS_MIN = 5;
     private static final Pattern ONE_WORD = Pattern.compile("[!-~]+");
+    private static final Pattern SMALL_NUMBER = Pattern.compile("[0-9]{1,5}\\.?");
 
     public static ColumnSample of(Table table, int column) {
         return new ColumnSample(table.cells(column)
@@ -27,10 +28,21 @@ public record ColumnSample(List<String> cells) {
     }
 
     /** Whether they count the rows from 0 or 1. */
-    public boolean isCounter() {
+    public boolean numbersTheRows() {
         int start = first().equals("0") ? 0 : 1;
         return !cells.isEmpty()
                 && IntStream.range(0, cells.size()).allMatch(at -> cells.get(at).equals(String.valueOf(start + at)));
+    }
+
+    /** Whether they are small numbers that ascend, like the row numbers of a filtered list or of its later page. */
+    public boolean isCounter() {
+        return !cells.isEmpty()
+                && cells.stream().allMatch(SMALL_NUMBER.asMatchPredicate())
+                && IntStream.range(1, cells.size()).allMatch(at -> number(at - 1) < number(at));
+    }
+
+    private int number(int at) {
+        return Integer.parseInt(cells.get(at).replace(".", ""));
     }
 
     /** Whether most of them come again, as the number of a product does in a list of its items. */
@@ -40,7 +52,7 @@ public record ColumnSample(List<String> cells) {
 
     /** Whether each could name a thing of its own. */
     public boolean tellsRowsApart() {
-        return !isCounter()
+        return !numbersTheRows()
                 && fits(ValueKind.NEW_IDENTIFIER)
                 && cells.stream().distinct().count() == cells.size();
     }

@@ -56,6 +56,13 @@ public record FieldFault(int line, String field, Sentence why, String code, Stri
         return new FieldFault(line, field, why, code, value, meant);
     }
 
+    /** Its reason for a person, without a last sentence that tells programs their parameters. */
+    public String withoutParameters(Texts texts) {
+        String text = why.in(texts);
+        int start = text.lastIndexOf(texts.say("table.by-rest"));
+        return start < 0 ? text : text.substring(0, start).strip();
+    }
+
     public String in(Texts texts) {
         return line == 0 ? why.in(texts) : texts.say("list.in-line", String.valueOf(line), why.in(texts));
     }

@@ -92,12 +92,19 @@ public final class FieldFile {
     }
 
     private Optional<Integer> find(FileField field) {
+        Predicate<String> ranksLast = Header::ranksLast;
+        return findFilled(field, ranksLast.negate(), true)
+                .or(() -> findFilled(field, ranksLast, field.isRequired()))
+                .or(() -> findUntypical(field));
+    }
+
+    private Optional<Integer> findFilled(FileField field, Predicate<String> rank, boolean twiceIsFault) {
         Predicate<String> typical = field.typicalCell().orElse(cell -> !cell.isEmpty());
         for (Predicate<String> header : field.headers()) {
-            List<Integer> filled = undecided(header)
+            List<Integer> filled = undecided(header.and(rank))
                     .filter(column -> table.cells(column).anyMatch(typical))
                     .toList();
-            if (filled.size() > 1 && field.typicalCell().isEmpty()) {
+            if (filled.size() > 1 && twiceIsFault && field.typicalCell().isEmpty()) {
                 repeated.addAll(filled.subList(1, filled.size()));
                 faults.add(
                         FieldFault.of("", "table.column-twice", table.name(filled.get(0)), table.name(filled.get(1))));
@@ -106,6 +113,10 @@ public final class FieldFile {
                 return Optional.of(filled.getFirst());
             }
         }
+        return Optional.empty();
+    }
+
+    private Optional<Integer> findUntypical(FileField field) {
         List<Integer> called = field.headers().stream().flatMap(this::undecided).toList();
         // in an ERP's list of serials, "code" is the number of their product
         boolean firstIsNoCode = field.kind() == ValueKind.CODE
@@ -122,14 +133,18 @@ public final class FieldFile {
     private Optional<Integer> findByTitle(FileField field) {
         return undecided(field::isTitled)
                 .filter(column ->
-                        field.isRequired() || !ColumnSample.of(table, column).isCounter())
+                        field.isRequired() || !ColumnSample.of(table, column).numbersTheRows())
                 .findFirst();
     }
 
     private void addReader(FileField field) {
         int column = column(field.id());
-        if (kindOf(field).isStoredIdentifier() && !choices.has(column, ColumnChoices.Answer.ACCEPT)) {
-            readers.put(column, IdentifierCells.reader(table, column, kindOf(field)));
+        if (kindOf(field).isStoredIdentifier()) {
+            readers.put(
+                    column,
+                    choices.has(column, ColumnChoices.Answer.ACCEPT)
+                            ? IdentifierCells.readerAsWritten(table.cells(column))
+                            : IdentifierCells.reader(table.cells(column), kindOf(field)));
         }
     }
 

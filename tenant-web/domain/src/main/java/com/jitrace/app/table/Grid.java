@@ -206,7 +206,9 @@ final class Grid {
         for (int at = head + 1; at < rows.size(); at++) {
             List<String> row = rows.get(at);
             boolean total = ReportRows.isTotal(row, rows.get(kept - 1), at == rows.size() - 1);
-            if ((total || ReportRows.isFooter(row, belowTotal) || repeatsHead(row, head)) && !hasKey(row)) {
+            boolean ofReport =
+                    (total || ReportRows.isFooter(row, belowTotal)) && !ReportRows.isFullOfData(row, rows.get(head));
+            if ((ofReport || repeatsHead(row, head)) && !hasKey(row)) {
                 dropped.add(lines.get(at));
                 belowTotal |= total;
                 onlyTotals &= total;

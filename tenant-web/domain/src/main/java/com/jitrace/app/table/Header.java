@@ -197,20 +197,6 @@ public enum Header implements Predicate<String> {
             "versanddatum",
             "datedexpedition",
             "fechadeenvio"),
-    TIME_OF_RECEIPT(
-            ValueKind.DAY,
-            "receiptdate|received(on|at)|datereceived",
-            "(收货|入库|签收)(日期|时间)",
-            "wareneingangsdatum",
-            "datedereception",
-            "fechaderecepcion"),
-    TIME_OF_RETURN(
-            ValueKind.DAY,
-            "returndate|returned(on|at)",
-            "退货(日期|时间)",
-            "ruckgabedatum",
-            "datederetour",
-            "fechadedevolucion"),
     DOCUMENT_DATE(
             ValueKind.DAY, "documentdate", "(单据|业务|开单)(日期|时间)", "belegdatum", "datedudocument", "fechadeldocumento"),
     ADDRESSEE(ValueKind.NAME, "to|addressee|party|receiver", "收货方", "empfanger", "destinataire", "destinatario"),
@@ -370,6 +356,11 @@ public enum Header implements Predicate<String> {
     private static final Pattern HINT =
             Pattern.compile("(?i)[(（](optional|required|[必选]填|[0-9]{2}|[-./ymdjt]{4,10})[)）]");
 
+    /** Words of the meanings above that files also have beside a usual word for the same, like 69码 beside 商品条码. */
+    private static final Pattern SECOND_NAME = Pattern.compile("国际条形?码|69码"
+            + "|(promotion|gift(card)?)codes?|discounts?|rabatt|(优惠|卡|代金)券[码号]|券号|优惠券编[码号]"
+            + "|(last|end|to)(serial|sn).*|(serial|sn).*(to|end)|(截止|终止|结束(?!编号)).*[号码]");
+
     private final ValueKind kind;
     private final Pattern words;
 
@@ -387,7 +378,7 @@ public enum Header implements Predicate<String> {
     }
 
     /** That of the first meaning which a header can have. */
-    static ValueKind kindOf(String header) {
+    public static ValueKind kindOf(String header) {
         return Stream.of(values())
                 .filter(meaning -> meaning.test(header))
                 .findFirst()
@@ -397,6 +388,19 @@ public enum Header implements Predicate<String> {
 
     @Override
     public boolean test(String header) {
-        return words.matcher(Spelling.fold(HINT.matcher(header).replaceAll(""))).matches();
+        return words.matcher(folded(header)).matches();
+    }
+
+    public static boolean isSecondName(String header) {
+        return SECOND_NAME.matcher(folded(header)).matches();
+    }
+
+    /** Whether a field takes such a column only if it finds no other. */
+    public static boolean ranksLast(String header) {
+        return isSecondName(header) || OTHER_CODE.or(ARTICLE_NUMBER).test(header);
+    }
+
+    private static String folded(String header) {
+        return Spelling.fold(HINT.matcher(header).replaceAll(""));
     }
 }

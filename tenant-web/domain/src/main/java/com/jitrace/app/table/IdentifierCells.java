@@ -1,5 +1,6 @@
 package com.jitrace.app.table;
 
+import java.util.stream.Stream;
 import com.jitrace.app.text.Spelling;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -28,19 +29,29 @@ public final class IdentifierCells {
 
     private IdentifierCells() {}
 
-    static UnaryOperator<String> reader(Table table, int column, ValueKind kind) {
-        // one random serial in 82 begins with an apostrophe of its own
-        boolean allGuarded = table.cells(column).filter(cell -> !cell.isEmpty()).allMatch(GUARDED.asMatchPredicate());
+    public static UnaryOperator<String> reader(Stream<String> column, ValueKind kind) {
+        UnaryOperator<String> asWritten = readerAsWritten(column);
         return cell -> {
             if (cell.isEmpty()) {
                 return cell;
             }
-            String bare = allGuarded ? cell.substring(1) : withoutGuard(cell);
+            String bare = withoutGuard(asWritten.apply(cell));
             if (kind == ValueKind.NEW_IDENTIFIER) {
                 return Spelling.plain(bare);
             }
             return isPlaceholder(bare) ? "" : FULL_WIDTH.matcher(bare).matches() ? Spelling.plain(bare) : bare;
         };
+    }
+
+    /** Removes only a guard that all cells have, since one random serial in 82 begins with an apostrophe of its own. */
+    public static UnaryOperator<String> readerAsWritten(Stream<String> column) {
+        return column.filter(cell -> !cell.isEmpty()).allMatch(IdentifierCells::isGuarded)
+                ? cell -> isGuarded(cell) ? cell.substring(1) : cell
+                : UnaryOperator.identity();
+    }
+
+    static boolean isGuarded(String cell) {
+        return GUARDED.matcher(cell).matches();
     }
 
     /** For a cell that is read without its column. */

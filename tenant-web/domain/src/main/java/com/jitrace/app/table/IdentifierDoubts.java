@@ -34,6 +34,12 @@ public final class IdentifierDoubts {
     private static final Pattern LIST = Pattern.compile(" ?([,;、，；/ \\n\\r]) *\\n?");
     private static final Pattern WORDS = Pattern.compile(".*\\b\\p{Ll}{3,} .*|.* \\p{Ll}{3,}\\b.*");
 
+    /** What programs write below a list. */
+    private static final Pattern LAST_LINE = Pattern.compile("(?i)(count|rows|records|qty): ?[0-9]+|end|eof");
+
+    /** Longer than any word for no value. */
+    private static final Pattern PLAIN = Pattern.compile("[0-9A-Za-z]{6,}");
+
     private final ValueKind kind;
     private final boolean isCut;
     private final boolean hasRandomSigns;
@@ -64,15 +70,25 @@ public final class IdentifierDoubts {
             return Optional.of("table.digits-lost");
         } else if (kind != ValueKind.NEW_IDENTIFIER) {
             return Optional.of("table.several").filter(key -> kind == ValueKind.IDENTIFIER && isList(cell));
+        } else if (PLAIN.matcher(cell).matches()) {
+            return aboutLength(cell); // spares the millions of a long list the other patterns
+        } else if (LAST_LINE.matcher(cell).matches()) {
+            return Optional.of("table.no-identifier");
         } else if (hasRandomSigns) {
             return Optional.of("table.no-identifier").filter(key -> IdentifierCells.isPlaceholder(cell));
         } else if (IdentifierCells.isPlaceholder(cell) || IdentifierCells.isOtherValue(cell)) {
             return Optional.of("table.no-identifier");
+        } else if (IdentifierCells.isGuarded(cell)) {
+            return Optional.of("table.apostrophe");
         } else if (isList(cell) || RANGE.matcher(cell).matches() || (dashMeansRange && isRange(PAIR.matcher(cell)))) {
             return Optional.of("table.several");
         } else if (cell.indexOf(' ') > 0 && WORDS.matcher(cell).matches()) {
             return Optional.of("table.no-identifier");
         }
+        return aboutLength(cell);
+    }
+
+    private Optional<String> aboutLength(String cell) {
         return Optional.of("table.zeros-lost").filter(key -> cell.length() < paddedDigits);
     }
 

@@ -25,11 +25,20 @@ public final class MarkedCells implements Predicate<String> {
     private static final Pattern ACTIVE = Pattern.compile("(is|是否)?(active|enabled|启用|可用|aktiv|actif|activo)(状态)?");
     private static final Pattern LAST_DAY = Pattern.compile(
             "ends?(at|on|date)?|valid(until|to|through)|(date)?expire[sd](at|on|date)?|(结束|截止|过期|失效|到期)(时间|日期)|gultigbis");
+    private static final Pattern USES_LEFT = Pattern.compile(
+            "(剩余(可用|使用)?|可用)次数|remaining(uses|usage|redemptions)|(uses|redemptions)(left|remaining)");
+    private static final Pattern UNIT = Pattern.compile("[(（\\[][^)）\\]]*[)）\\]]$");
+
+    /** A stock or a difference can be negative beside goods that count. */
+    private static final Pattern OTHER_QUANTITY = Pattern.compile("(?!.*(存|余|差|欠|未|可用)).*数量");
+
+    private static final Pattern START_OF_SPAN = Pattern.compile("^.*([至到~～–—]| - | to | bis ) *(?=.{8})");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,7}([.,][0-9]+)?");
     private static final Pattern CLAUSE_END = Pattern.compile("[,，;；:：(（。!！]| [-–—] ");
     private static final Pattern TICK = Pattern.compile("[√✓✔☑*]");
 
     /** Also the days that databases write for "never". */
-    private static final Pattern NOTHING = Pattern.compile("[^1-9]*|(0001|1900|1970)[-/]0?1[-/]0?1.*");
+    private static final Pattern NOTHING = Pattern.compile("[^1-9]*|(0001|1900|1970)[-/]0?1[-/]0?1.*|9999[-/].*");
 
     private final Set<RowMark> marks;
     private final List<Predicate<String>> tests = new ArrayList<>();
@@ -47,24 +56,32 @@ public final class MarkedCells implements Predicate<String> {
             Function<String, RowStatus> statuses = RowStatus.below(header);
             tests.add(cell -> statuses.apply(cell) != RowStatus.GOOD);
         }
-        addFlags(Spelling.fold(header));
+        addFlags(Spelling.fold(header), today);
         if (marks.contains(RowMark.OVERDUE)
                 && (Header.EXPIRES.test(header)
                         || LAST_DAY.matcher(Spelling.fold(header)).matches())) {
-            tests.add(cell -> isBefore(cell, today));
+            tests.add(cell -> isBefore(START_OF_SPAN.matcher(cell).replaceFirst(""), today));
         }
         if (kind == ValueKind.AMOUNT) {
             addAmounts(table, column);
+        } else if (marks.contains(RowMark.NEGATIVE) && isOtherAmount(header)) {
+            tests.add(WrittenNumber::isNegative); // zero is usual here: no cases, but three bottles
         }
     }
 
-    private void addFlags(String header) {
+    private static boolean isOtherAmount(String header) {
+        String bare = UNIT.matcher(header).replaceFirst("");
+        return Header.kindOf(bare) == ValueKind.AMOUNT
+                || OTHER_QUANTITY.matcher(Spelling.fold(bare)).matches();
+    }
+
+    private void addFlags(String header, LocalDate today) {
         if (marks.stream().anyMatch(mark -> mark != RowMark.EXPIRED && mark.isFlag(header))) {
             boolean namesPerson = header.endsWith("by") || header.endsWith("人");
-            tests.add(cell -> isYes(cell)
-                    || (namesPerson
-                            ? !IdentifierCells.isPlaceholder(cell)
-                            : !NOTHING.matcher(cell).matches()));
+            Predicate<String> isNothing = namesPerson ? IdentifierCells::isPlaceholder : NOTHING.asMatchPredicate();
+            tests.add(cell -> isYes(cell) || !(isNothing.test(cell) || isInFuture(cell, today)));
+        } else if (marks.contains(RowMark.USED) && USES_LEFT.matcher(header).matches()) {
+            tests.add(cell -> WrittenNumber.count(cell).equals(Optional.of(0)));
         } else if (marks.contains(RowMark.EXPIRED) && RowMark.EXPIRED.isFlag(header)) {
             tests.add(MarkedCells::isYes); // its days are those of the future too
         } else if ((marks.contains(RowMark.VOIDED) && VALID.matcher(header).matches())
@@ -106,15 +123,28 @@ public final class MarkedCells implements Predicate<String> {
         return WrittenYesNo.read(cell).orElseGet(() -> TICK.matcher(cell).matches());
     }
 
+    /** Tomorrow has begun in the east, and an amount like 12.50 also reads as a month. */
+    private static boolean isInFuture(String cell, LocalDate today) {
+        List<WrittenDay> days = NUMBER.matcher(cell).matches() ? List.of() : days(cell);
+        return !days.isEmpty() && days.stream().allMatch(day -> day.first().isAfter(today.plusDays(1)));
+    }
+
+    private static List<WrittenDay> days(String cell) {
+        return WrittenDay.meanings(cell.split("[ T](?=[0-9]{1,2}:)", 2)[0]);
+    }
+
     private static boolean isBefore(String cell, LocalDate today) {
-        List<WrittenDay> days = WrittenDay.meanings(cell.split("[ T](?=[0-9]{1,2}:)", 2)[0]);
+        List<WrittenDay> days = days(cell);
         return !days.isEmpty()
                 && !NOTHING.matcher(cell).matches()
                 && days.stream().allMatch(day -> day.last().isBefore(today));
     }
 
-    /** A remark counts by its first clause, as in "void, wrong address". */
+    /** A remark counts by a phrase or by its first clause, as in "void, wrong address". */
     private boolean hasWord(String cell) {
+        if (marks.stream().anyMatch(mark -> mark.isSaidIn(cell))) {
+            return true;
+        }
         String clause = CLAUSE_END.split(cell, 2)[0];
         if (clause.chars().anyMatch(Character::isDigit)) {
             return false; // spares folding the numbers and identifiers of a large file

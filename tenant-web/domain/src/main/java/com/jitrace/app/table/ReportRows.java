@@ -63,6 +63,20 @@ public final class ReportRows {
                 || (belowTotal && CAPTION.matcher(first).matches());
     }
 
+    /** Whether a row that begins like a total or a footer is data all the same, like the translation of one. */
+    static boolean isFullOfData(List<String> row, List<String> header) {
+        return filled(header) > 1
+                && filled(row) >= filled(header)
+                && row.stream()
+                        .filter(cell -> cell.chars().anyMatch(Character::isLetter))
+                        .skip(1)
+                        .anyMatch(cell -> !isSum(cell) && !isFooter(List.of(cell), true));
+    }
+
+    private static boolean isSum(String cell) {
+        return SUM.matcher(cell).matches() || (isTotal(cell) && cell.chars().anyMatch(Character::isDigit));
+    }
+
     /** The first cell with a letter, unless it is long. */
     private static String title(List<String> row) {
         for (String cell : row) {

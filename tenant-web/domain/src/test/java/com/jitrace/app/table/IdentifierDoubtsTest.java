@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,13 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentifierDoubtsTest {
     private static List<String> doubts(List<String> column) {
-        Table table = new Table(
-                List.of("serial"),
-                column.stream().map(List::of).toList(),
-                IntStream.range(2, column.size() + 2).boxed().toList(),
-                List.of());
         List<String> read = column.stream()
-                .map(IdentifierCells.reader(table, 0, ValueKind.NEW_IDENTIFIER))
+                .map(IdentifierCells.reader(column.stream(), ValueKind.NEW_IDENTIFIER))
                 .toList();
         IdentifierDoubts doubts = new IdentifierDoubts(ValueKind.NEW_IDENTIFIER, read::stream);
         return read.stream()
@@ -41,6 +35,7 @@ class IdentifierDoubtsTest {
             48201937 _ 90417265 _ 3318042            | 48201937 _ 90417265 _ zeros-lost
             999999 _ 1000000 _ 1000001               | 999999 _ 1000000 _ 1000001
             '0012 _ `0013 _ Ａ１                      | 0012 _ 0013 _ A1
+            'AB12 _ AB13 _ Count:2 _ END             | apostrophe _ AB13 _ no-identifier _ no-identifier
             'AB12 _ 'AB13                            | AB12 _ AB13
             'AB12 _ x7&Q1 _ a1,b2                    | 'AB12 _ x7&Q1 _ a1,b2
             """)

@@ -20,6 +20,10 @@ class ReportRowsTest {
             Page 1 of 2,,            | false
             审核人：李,,              | false
             Shops in May,,           | false
+            合计,en,Total             | true
+            备注：请冷藏,en,Keep cool  | true
+            合计,2件,共 2 条          | false
+            制表人：王,审核人：李,2     | false
             Total,Hamburg,2          | true
             Colgate Total,Hamburg,2  | true
             总统店,上海,1             | true

@@ -94,6 +94,11 @@ public class SerialImporter implements Importer {
     }
 
     @Override
+    public boolean takesLinks(ImportOptions options) {
+        return !options.isSet(WITH_GTIN);
+    }
+
+    @Override
     public Importer.Writer check(FileCheck check) throws UnreadableTable {
         Map<String, List<FieldRow>> byGtin = check.wholeRows().stream()
                 .collect(Collectors.groupingBy(

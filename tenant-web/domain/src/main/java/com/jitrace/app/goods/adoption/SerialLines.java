@@ -1,5 +1,13 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.table.ValueKind;
+import java.util.function.UnaryOperator;
+import com.jitrace.app.table.Table;
+import java.util.Optional;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import com.jitrace.app.table.IdentifierDoubts;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.IdentifierCells;
 import com.jitrace.app.table.ReportRows;
 import com.jitrace.app.table.TextEncoding;
@@ -17,17 +25,28 @@ final class SerialLines {
     private static final int LINE_CHARACTERS_MAX = 1_000;
     private static final int BUFFER_CHARACTERS = 16 << 10;
     private static final int HEAD_BYTES = 8;
+
+    /** So many first serials show what is usual in the list. */
+    private static final int SAMPLE_LINES = 2_000;
+
     private static final Pattern COLUMNS = Pattern.compile("[,;\t\"]");
 
     private final ObjIntConsumer<String> serials;
+    private final boolean asWritten;
+    private final Map<Integer, String> sample = new LinkedHashMap<>();
     private final StringBuilder line = new StringBuilder();
+    private Optional<ObjIntConsumer<String>> judge = Optional.empty();
     private int number = 1;
     private char previous;
     private boolean begun;
     private String header = "";
 
-    /** @param serials gets each with the number of its line; a header and empty lines are left out */
-    SerialLines(ObjIntConsumer<String> serials) {
+    /**
+     * @param asWritten whether serials that look damaged are meant so
+     * @param serials gets each with the number of its line; a header and empty lines are left out
+     */
+    SerialLines(boolean asWritten, ObjIntConsumer<String> serials) {
+        this.asWritten = asWritten;
         this.serials = serials;
     }
 
@@ -44,6 +63,9 @@ final class SerialLines {
             }
         }
         endLine();
+        if (judge.isEmpty()) {
+            endSample();
+        }
     }
 
     private void take(char next) {
@@ -59,15 +81,45 @@ final class SerialLines {
         String text = line.toString().strip();
         if (COLUMNS.matcher(text).find()) {
             throw new NotAdopted(number, "serials.one-column");
-        } else if (ReportRows.isTotal(text) || IdentifierCells.isPlaceholder(text)) {
+        } else if (ReportRows.isTotal(text) || (!asWritten && IdentifierCells.isPlaceholder(text))) {
             throw new NotAdopted(number, "serials.no-serial", text);
         } else if (!begun && SerialImporter.SERIAL_FIELD.isCalled(text)) {
             header = text;
         } else if (!text.isEmpty() && !text.equals(header)) {
-            serials.accept(IdentifierCells.withoutGuard(text), number);
+            add(text);
         }
         begun |= !text.isEmpty();
         line.setLength(0);
         number++;
+    }
+
+    private void add(String text) {
+        if (judge.isPresent()) {
+            judge.get().accept(text, number);
+            return;
+        }
+        sample.put(number, text);
+        if (sample.size() == SAMPLE_LINES) {
+            endSample();
+        }
+    }
+
+    private void endSample() {
+        UnaryOperator<String> reader = asWritten
+                ? IdentifierCells.readerAsWritten(sample.values().stream())
+                : IdentifierCells.reader(sample.values().stream(), ValueKind.NEW_IDENTIFIER);
+        IdentifierDoubts doubts = new IdentifierDoubts(
+                ValueKind.NEW_IDENTIFIER, () -> sample.values().stream().map(reader));
+        ObjIntConsumer<String> judging = (text, at) -> {
+            String serial = reader.apply(text);
+            Optional<String> doubt = asWritten ? Optional.empty() : doubts.about(serial);
+            // SerialForm refuses a shortened number, whatever the sender says
+            if (doubt.isPresent() && !Table.isShortened(serial)) {
+                throw new NotAdopted(at, doubt.get(), SerialImporter.SERIAL, FieldFault.cut(serial));
+            }
+            serials.accept(serial, at);
+        };
+        sample.forEach((at, text) -> judging.accept(text, at));
+        judge = Optional.of(judging);
     }
 }

@@ -42,12 +42,16 @@ public class UploadingSerials {
         this.jobs = jobs;
     }
 
-    /** The outcome's ids are the batch and the job. */
-    public ListOutcome upload(String gtin, SerialForm form, InputStream file) throws IOException {
+    /**
+     * The outcome's ids are the batch and the job.
+     *
+     * @param asWritten whether serials that look damaged are meant so
+     */
+    public ListOutcome upload(String gtin, SerialForm form, boolean asWritten, InputStream file) throws IOException {
         try {
             SerialList list = adopting.begin(gtin, form);
             return list.right.partner().isEmpty()
-                    ? upload(list, writer.draft(list.right, form, 0), file)
+                    ? upload(list, writer.draft(list.right, form, 0), asWritten, file)
                     : ListOutcome.NotStored.of("", "serials.not-yours");
         } catch (NotAdopted e) {
             return e.outcome();
@@ -55,14 +59,15 @@ public class UploadingSerials {
     }
 
     /** What a broken connection leaves behind is given up by {@link ForgettingAdoptions}. */
-    private ListOutcome upload(SerialList list, Adoption adoption, InputStream file) throws IOException {
+    private ListOutcome upload(SerialList list, Adoption adoption, boolean asWritten, InputStream file)
+            throws IOException {
         SerialSecret secret = writer.secret(list.right.brand());
         long licensed = unitOfWork.inOwnDatabase(session -> {
             new AdoptionRows(session).add(adoption);
             return quota.left(session);
         });
         try {
-            new SerialLines((text, line) -> {
+            new SerialLines(asWritten, (text, line) -> {
                         list.add(line, text);
                         if (list.count() > Math.min(licensed, SERIALS_MAX)) {
                             throw licensed < SERIALS_MAX

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.table.Header;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -72,6 +73,7 @@ final class ImportCheck {
     private final PlaceAndTime placeAndTime;
     private final ReleaseColumns releases;
     private final TillColumns till;
+    private final Optional<Integer> dealerColumn;
     private final Map<String, Integer> firstLines = new HashMap<>();
     private final Map<String, String> plain = new HashMap<>();
     private final Map<String, String> inOtherCase = new HashMap<>();
@@ -87,6 +89,10 @@ final class ImportCheck {
         this.placeAndTime = new PlaceAndTime(check, now);
         this.releases = new ReleaseColumns(check);
         this.till = TillColumns.of(check.file(), act);
+        this.dealerColumn = check.file()
+                .undecided(Header.DEALER_NAME.or(Header.DISTRIBUTOR))
+                .filter(column -> Header.CUSTOMER.test(check.file().header(MovementColumns.TO)))
+                .findFirst();
     }
 
     List<Step> steps() {
@@ -245,9 +251,22 @@ final class ImportCheck {
     private Optional<String> to(FieldRow row, Selection.Found goods) {
         Optional<String> party = Optional.of(row.text(MovementColumns.TO))
                 .filter(PARTY.asMatchPredicate())
-                .or(() -> partners.party(goods, row.text(MovementColumns.TO)));
+                .or(() -> partners.party(goods, row.text(MovementColumns.TO)))
+                .or(() -> dealer(row, goods));
         if (party.isEmpty()) {
             check.fault(MovementProblem.addressee(row));
+        }
+        return party;
+    }
+
+    /** An ERP's customer can be the dealer's customer. */
+    private Optional<String> dealer(FieldRow row, Selection.Found goods) {
+        Optional<String> party = dealerColumn.flatMap(column -> partners.party(goods, Table.cell(row.cells(), column)));
+        if (party.isPresent()) {
+            check.noteOnce(Sentence.of(
+                    "table.dealer-taken",
+                    check.file().header(MovementColumns.TO),
+                    check.file().table().name(dealerColumn.orElseThrow())));
         }
         return party;
     }

@@ -43,7 +43,12 @@ public class ImportingMovements {
 
     /** @param zone of the times that name none */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone) {
-        return read(MovementImporter.options(act, zone), bytes, NamedChoices.NONE);
+        return read(act, bytes, zone, List.of());
+    }
+
+    /** @param ignored the headers of columns to leave out */
+    public ImportOutcome read(String act, byte[] bytes, ZoneId zone, List<String> ignored) {
+        return read(MovementImporter.options(act, zone), bytes, new NamedChoices(List.of(), ignored, List.of(), List.of()));
     }
 
     public ImportOutcome read(ImportOptions options, byte[] bytes, NamedChoices choices) {

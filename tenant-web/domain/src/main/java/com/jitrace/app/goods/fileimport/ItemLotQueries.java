@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the lots of many items at once from their brand's records. */
-record ItemLotQueries(UnitOfWork unitOfWork) {
+record ItemLotQueries(UnitOfWork unitOfWork, Lots lots) {
     /** The printed labels; an item without a lot is left out. */
     Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
         return unitOfWork.readDatabaseOf(brand, session -> {
@@ -34,5 +35,13 @@ record ItemLotQueries(UnitOfWork unitOfWork) {
                             byLot.getOrDefault(lot, List.of()).forEach(item -> labels.put(item, label)));
             return labels;
         });
+    }
+
+    /** Those of all lots of a product. */
+    List<String> labelsOf(OrganisationId brand, String product) {
+        return unitOfWork.readDatabaseOf(
+                brand,
+                session ->
+                        lots.of(session, product).stream().map(ProductionLot::label).toList());
     }
 }

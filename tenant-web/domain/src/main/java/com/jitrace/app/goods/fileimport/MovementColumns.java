@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.fileimport;
 
+import java.util.function.Predicate;
+import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
@@ -95,12 +97,16 @@ final class MovementColumns {
 
     static List<FileField> of(TableAct act, Table table) {
         List<FileField> fields = new ArrayList<>(OF_EACH_ACT);
-        if (act != TableAct.PACK && table.header().stream().noneMatch(fields.getFirst()::isCalled)) {
+        if (act != TableAct.PACK && listsUnits(table)) {
             // a warehouse's list has only the numbers of cases or pallets
             FileField ofUnits = field(CODE, Header.CASE, Header.PALLET);
             fields.set(0, ofUnits.orCalled(header -> isBarcodeOfItems(table, header)));
         }
-        fields.replaceAll(field -> field.id().equals(AT) ? withDayOf(act, field) : field);
+        if (isDeliveryListOfErp(act, table)) {
+            fields.replaceAll(field -> field.id().equals(AT)
+                    ? field.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE)
+                    : field);
+        }
         if (IntStream.range(0, table.header().size())
                 .anyMatch(column -> Header.TIME.or(Header.TIME_OF_SALE).test(table.name(column))
                         && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
@@ -136,15 +142,29 @@ final class MovementColumns {
                         .anyMatch(cell -> !cell.isEmpty() && Gtin.read(cell).isEmpty());
     }
 
-    private static FileField withDayOf(TableAct act, FileField time) {
-        return switch (act) {
-            case SHIP, PARTNER_TRANSFER ->
-                time.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE);
-            case RECEIVE -> time.orCalled(Header.TIME_OF_RECEIPT).orCalled(Header.DOCUMENT_DATE);
-            case RETURN, PARTNER_RETURN -> time.orCalled(Header.TIME_OF_RETURN).orCalled(Header.DOCUMENT_DATE);
-            case SELL, PARTNER_SALE -> time.orCalled(Header.DOCUMENT_DATE);
-            case RELEASE, PACK, STEP -> time;
-        };
+    /** The day of a document is often not that of its movement, so programs that name the receiver in JiTrace's words must match it. */
+    private static boolean isDeliveryListOfErp(TableAct act, Table table) {
+        return (act == TableAct.SHIP || act == TableAct.PARTNER_TRANSFER)
+                && table.header().stream()
+                        .noneMatch(Header.ADDRESSEE.or(Header.PARTNER).or(Header.SHIP_TO));
+    }
+
+    /** Beside the numbers of cases, 物流码 is also what a carrier calls its parcel. */
+    private static boolean listsUnits(Table table) {
+        List<Integer> ofItems = columns(table, OF_EACH_ACT.getFirst()::isCalled);
+        return ofItems.isEmpty()
+                || (ofItems.stream()
+                                .allMatch(column -> Header.ranksLast(table.name(column))
+                                        && table.cells(column).noneMatch(MovementColumns::namesGoods))
+                        && columns(table, Header.CASE.or(Header.PALLET)).stream()
+                                .anyMatch(column -> ColumnSample.of(table, column).tellsRowsApart()));
+    }
+
+    private static List<Integer> columns(Table table, Predicate<String> header) {
+        return IntStream.range(0, table.header().size())
+                .filter(column -> header.test(table.header().get(column)))
+                .boxed()
+                .toList();
     }
 
     /** Goods come back because they are cancelled, rejected or expired, and a pack's step may be about any of that. */

@@ -168,7 +168,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        StatedGoods.checkLots(unitOfWork, check, read);
+        StatedGoods.checkLots(new ItemLotQueries(unitOfWork, lots), check, read);
         CheckedSteps steps = movements.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new StepReport(check, partners.names(self)).add(steps);

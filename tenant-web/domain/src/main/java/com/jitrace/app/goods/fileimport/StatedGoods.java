@@ -1,5 +1,10 @@
 package com.jitrace.app.goods.fileimport;
 
+import java.util.Set;
+import com.jitrace.app.text.Sentence;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
@@ -9,7 +14,6 @@ import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -26,7 +30,11 @@ public final class StatedGoods {
     public static final FileField GTIN =
             FileField.of("gtin", Header.GTIN).firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false);
 
-    private record StatedLot(FieldRow row, IssuedItem item) {}
+    private record StatedLot(FieldRow row, IssuedItem item) {
+        String lot() {
+            return row.text(ReleaseColumns.LOT);
+        }
+    }
 
     private StatedGoods() {}
 
@@ -44,7 +52,7 @@ public final class StatedGoods {
     }
 
     /** For items that are released already. One without a lot contradicts nothing. */
-    static void checkLots(UnitOfWork unitOfWork, FileCheck check, List<Step> steps) {
+    static void checkLots(ItemLotQueries lots, FileCheck check, List<Step> steps) {
         FieldFile file = check.file();
         Map<OrganisationId, List<StatedLot>> byBrand = new HashMap<>();
         for (Step step : file.has(ReleaseColumns.LOT) ? steps : List.<Step>of()) {
@@ -57,23 +65,42 @@ public final class StatedGoods {
                                 .add(new StatedLot(row, item)));
             }
         }
-        byBrand.forEach((brand, rows) -> {
-            Map<IssuedItem, String> labels = new ItemLotQueries(unitOfWork)
-                    .labels(brand, rows.stream().map(StatedLot::item).toList());
-            rows.stream()
-                    .filter(one -> labels.containsKey(one.item())
-                            && !isSame(one.row().text(ReleaseColumns.LOT), labels.getOrDefault(one.item(), "")))
-                    .forEach(one -> check.fault(one.row()
-                            .fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", file.header(ReleaseColumns.LOT))
-                            .withCode("OTHER_LOT")));
-        });
+        byBrand.forEach((brand, rows) -> checkLots(lots, check, brand, rows));
+    }
+
+    /** Under the same headers files also number their deliveries, so a value must be known to be a lot. */
+    private static void checkLots(ItemLotQueries lots, FileCheck check, OrganisationId brand, List<StatedLot> rows) {
+        Map<IssuedItem, String> labels =
+                lots.labels(brand, rows.stream().map(StatedLot::item).toList());
+        Map<Boolean, List<StatedLot>> byAgreement = rows.stream()
+                .filter(one -> labels.containsKey(one.item()))
+                .collect(Collectors.partitioningBy(one -> isSame(one.lot(), labels.getOrDefault(one.item(), ""))));
+        boolean someAgree = !byAgreement.getOrDefault(true, List.of()).isEmpty();
+        Map<String, Set<String>> lotsByProduct = new HashMap<>();
+        Function<String, Set<String>> lotsOf = product -> lots.labelsOf(brand, product).stream()
+                .map(StatedGoods::comparable)
+                .collect(Collectors.toSet());
+        String header = check.file().header(ReleaseColumns.LOT);
+        for (StatedLot one : byAgreement.getOrDefault(false, List.of())) {
+            if (someAgree
+                    || lotsByProduct
+                            .computeIfAbsent(one.item().productId(), lotsOf)
+                            .contains(comparable(one.lot()))) {
+                check.fault(one.row()
+                        .fault(ReleaseColumns.LOT, "movements.fault.OTHER_LOT", header)
+                        .withCode("OTHER_LOT"));
+            } else {
+                check.noteOnce(Sentence.of("table.no-such-lot", one.row().line(), header, FieldFault.cut(one.lot())));
+            }
+        }
+    }
+
+    private static boolean isSame(String stated, String label) {
+        return stated.equals(label) || comparable(stated).equals(comparable(label));
     }
 
     /** Spreadsheets drop leading zeros. */
-    private static boolean isSame(String stated, String label) {
-        return stated.equals(label)
-                || Lots.tidy(stated)
-                        .replaceFirst("^0+", "")
-                        .equalsIgnoreCase(Lots.tidy(label).replaceFirst("^0+", ""));
+    private static String comparable(String label) {
+        return Lots.tidy(label).replaceFirst("^0+", "").toUpperCase(Locale.ROOT);
     }
 }

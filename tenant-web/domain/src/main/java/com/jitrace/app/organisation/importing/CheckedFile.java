@@ -45,7 +45,7 @@ record CheckedFile(FileCheck check, Importer.Writer writer) {
         } else {
             marks.ofOtherRows();
         }
-        new ColumnCheck(check).run();
+        new ColumnCheck(check, importer.takesLinks(check.options())).run();
     }
 
     /** Why it cannot be committed. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
+import java.util.Set;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
@@ -17,10 +18,15 @@ final class ColumnCheck {
     /** A GS1 link, element string or EPC, which names the same item as the serial in it. */
     private static final Pattern WITH_GTIN = Pattern.compile("(?i)/21/|\\(21\\)|:sgtin:|^(]..)?01[0-9]{14}");
 
+    private static final Set<ValueKind> NO_IDENTIFIERS = Set.of(ValueKind.DAY, ValueKind.AMOUNT, ValueKind.PLACE);
+
     private final FileCheck check;
     private final FieldFile file;
+    private final boolean takesLinks;
 
-    ColumnCheck(FileCheck check) {
+    /** @param takesLinks see {@link Importer#takesLinks} */
+    ColumnCheck(FileCheck check, boolean takesLinks) {
+        this.takesLinks = takesLinks;
         this.check = check;
         this.file = check.file();
     }
@@ -30,13 +36,20 @@ final class ColumnCheck {
             if (!file.has(field.id()) || field.isDispensable()) {
                 continue;
             }
-            boolean asked = !file.isChosen(field) && askAboutRival(field);
+            boolean asked = (!file.isChosen(field) || isRememberedCounter(field)) && askAboutRival(field);
             if (!asked
                     && IdentifierDoubts.concern(file.kindOf(field))
                     && !file.choices().has(file.column(field.id()), ColumnChoices.Answer.ACCEPT)) {
                 doubt(field);
             }
         }
+    }
+
+    private boolean isRememberedCounter(FileField field) {
+        int column = file.column(field.id());
+        return field.kind() == ValueKind.NEW_IDENTIFIER
+                && file.choices().has(column, ColumnChoices.Answer.MATCHED_BEFORE)
+                && ColumnSample.of(file.table(), column).isCounter();
     }
 
     private boolean askAboutRival(FileField field) {
@@ -70,19 +83,29 @@ final class ColumnCheck {
             return false;
         }
         ColumnSample other = ColumnSample.of(file.table(), column);
-        boolean isDoubtful = own.isCounter() || own.isRepeated() || !own.fits(field.kind());
         return switch (field.kind()) {
-            // nothing can look up which of two new identifiers is printed on the goods
-            case NEW_IDENTIFIER ->
-                isEndOfRange(own, column)
-                        || (isCalled
-                                ? other.tellsRowsApart() && !nameTheSame(own.first(), other.first())
-                                : isDoubtful
-                                        && other.looksLikeIdentifiers()
-                                        && !Header.isKnown(file.table().header().get(column)));
-            case CODE -> isDoubtful && other.tellsRowsApart() && !nameTheSame(own.first(), other.first());
+            case NEW_IDENTIFIER -> isEndOfRange(own, column) || mayBePrinted(field, own, column, other);
+            case CODE ->
+                (own.numbersTheRows() || own.isRepeated() || !own.fits(field.kind()))
+                        && other.tellsRowsApart()
+                        && !nameTheSame(own, other);
             default -> other.fits(field.kind());
         };
+    }
+
+    /** Nothing can look up which of two new identifiers is printed on the goods. */
+    private boolean mayBePrinted(FileField field, ColumnSample own, int column, ColumnSample other) {
+        String header = file.table().header().get(column);
+        boolean isDoubtful = own.isCounter() || own.isRepeated() || !own.fits(field.kind());
+        if (!other.tellsRowsApart() || nameTheSame(own, other)) {
+            return false;
+        } else if (field.isCalled(header)) {
+            return isDoubtful || !Header.isSecondName(header);
+        }
+        return other.looksLikeIdentifiers()
+                && (own.isCounter()
+                        ? !NO_IDENTIFIERS.contains(Header.kindOf(header))
+                        : isDoubtful && !Header.isKnown(header));
     }
 
     private boolean isEndOfRange(ColumnSample own, int column) {
@@ -93,6 +116,17 @@ final class ColumnCheck {
         return last.tellsRowsApart()
                 && !last.equals(own)
                 && last.first().charAt(0) == own.first().charAt(0);
+    }
+
+    private boolean nameTheSame(ColumnSample own, ColumnSample other) {
+        return nameTheSame(own.first(), other.first())
+                || (!takesLinks && !own.numbersTheRows() && isLinkWith(other.first(), own.first()));
+    }
+
+    private static boolean isLinkWith(String link, String identifier) {
+        return Pattern.compile("://.*[^0-9A-Za-z]" + Pattern.quote(identifier) + "(?![0-9A-Za-z])")
+                .matcher(link)
+                .find();
     }
 
     private static boolean nameTheSame(String one, String other) {

@@ -30,14 +30,14 @@ class ColumnMemory {
     }
 
     ChosenTable forPerson(Importer importer, ImportOptions options, Table table) {
-        ColumnChoices earlier = find(importer, options, table);
+        ColumnChoices earlier = find(importer, options, table).remembered();
         return new ChosenTable(noted(table, earlier), earlier);
     }
 
     /** Nobody reads a program's preview, so no column is left out for it because a person once did that. */
     ChosenTable forProgram(Importer importer, ImportOptions options, Table table, NamedChoices named)
             throws UnreadableTable {
-        ColumnChoices earlier = find(importer, options, table).matches();
+        ColumnChoices earlier = find(importer, options, table).matches().remembered();
         ColumnChoices own =
                 named.equals(NamedChoices.NONE) ? ColumnChoices.NONE : named.in(table, importer.fields(table, options));
         return new ChosenTable(own.columns().isEmpty() ? noted(table, earlier) : table, earlier.and(own));

@@ -53,6 +53,7 @@ public final class FileCheck {
     private final List<PackFinding> findings = new ArrayList<>();
     private final BitSet faultyLines = new BitSet();
     private final Set<Integer> unclearColumns = new HashSet<>();
+    private final Set<Integer> markingColumns = new HashSet<>();
     private final Set<Sentence> notes = new LinkedHashSet<>();
     private final Map<RowEffect, Integer> counts = new EnumMap<>(RowEffect.class);
     private final Map<Integer, ShownRow> shown = new TreeMap<>();
@@ -124,6 +125,15 @@ public final class FileCheck {
     void faultOfValue(FieldFault fault) {
         faultyLines.set(fault.line());
         faultsOfValues.putIfAbsent(fault.line(), fault);
+    }
+
+    void addMarkingColumn(int column) {
+        markingColumns.add(column);
+    }
+
+    /** Whether a column without a field keeps rows from being recorded. */
+    public boolean marksRows(int column) {
+        return markingColumns.contains(column) || file.choices().has(column, ColumnChoices.Answer.SKIP_ROWS);
     }
 
     public void markUnclear(int column) {

@@ -45,6 +45,11 @@ public interface Importer {
         return RowMark.OF_GOODS;
     }
 
+    /** Whether a whole link can be a new identifier, so that it is another one than the serial in it. */
+    default boolean takesLinks(ImportOptions options) {
+        return false;
+    }
+
     /** Reports each row's faults or effect, and stores nothing. The values of all columns are judged before, so a row may have a fault already. */
     Writer check(FileCheck check) throws UnreadableTable;
 

@@ -45,7 +45,7 @@ final class MarkCheck {
         Stream.concat(statusFields().map(file::column), unreadColumns())
                 .forEach(column -> marked(column).forEach(row -> {
                     if (file.fieldOf(column).isEmpty()) {
-                        check.markUnclear(column);
+                        check.addMarkingColumn(column);
                     }
                     check.faultOfValue(
                             FieldFault.of(file.fieldOf(column), "table.row-marked", name(column), cell(row, column))

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.route.intake;
 
+import java.util.stream.Stream;
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
@@ -37,8 +38,9 @@ class TableIntake {
     }
 
     RouteReceipt take(Route route, RouteDocument document, byte[] file) {
+        List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1)).filter(header -> !header.isBlank()).toList();
         ImportOutcome read =
-                importing.read(route.setting("act"), file, trade.profile().zone());
+                importing.read(route.setting("act"), file, trade.profile().zone(), ignored);
         String staged =
                 read instanceof ImportOutcome.Preview preview ? preview.file().id() : "";
         return receipts.issue(
@@ -94,7 +96,7 @@ class TableIntake {
                 file.header(fault.field()),
                 fault.value(),
                 fault.code(),
-                Translated.by(language -> fault.why().in(Texts.in(language))),
+                Translated.by(language -> fault.withoutParameters(Texts.in(language))),
                 fault.suggestion());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.file;
 
+import java.util.Optional;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -119,14 +120,16 @@ public record PreviewForm(FileCheck check, Texts texts) {
         FieldFile file = check.file();
         String present = file.fieldOf(column);
         boolean unclear = check.isUnclear(column);
-        boolean skips = file.choices().has(column, ColumnChoices.Answer.SKIP_ROWS);
-        String meaning = skips ? texts.say("table.answer.SKIP_ROWS") : label(present);
+        boolean marks = check.marksRows(column);
+        String meaning = marks ? texts.say("table.marks-rows") : label(present);
         List<SelectItem> meanings = new ArrayList<>(
                 List.of(new SelectItem(UNCHANGED, unclear ? texts.say("table.field.unknown") : meaning)));
         check.offer(column)
                 .ifPresent(
                         answer -> meanings.add(new SelectItem(ANSWER + answer, texts.say("table.answer." + answer))));
-        if (unclear || skips || !present.isEmpty()) {
+        if (marks || check.offer(column).equals(Optional.of(ColumnChoices.Answer.SKIP_ROWS))) {
+            meanings.add(new SelectItem(NOT_USED, texts.say("table.record-marked")));
+        } else if (unclear || !present.isEmpty()) {
             meanings.add(new SelectItem(NOT_USED, label("")));
         }
         file.fields().stream()
@@ -146,7 +149,7 @@ public record PreviewForm(FileCheck check, Texts texts) {
     private FaultLine line(FieldFault fault) {
         int column = check.file().columnOf(fault);
         String name = column < 0 ? "" : Table.cell(check.file().table().header(), column);
-        String advice = fault.why().in(texts);
+        String advice = fault.withoutParameters(texts);
         // a column that is unknown or missing is named once
         if (check.isUnclear(column) || (column < 0 && fault.code().endsWith("MISSING"))) {
             return new FaultLine(0, column < 0 ? label(fault.field()) : name, "", advice, "", "", "");

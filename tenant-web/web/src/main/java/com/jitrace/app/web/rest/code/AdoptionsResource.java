@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.code;
 
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import com.jitrace.app.goods.adoption.AdoptingSerials;
 import com.jitrace.app.goods.adoption.ListingAdoptions;
 import com.jitrace.app.goods.adoption.PermittingSerials;
@@ -161,8 +162,15 @@ public class AdoptionsResource {
             summary = "Adopt up to ten million serials",
             description = "One in each line. A job adopts all of them or none.")
     @APIResponseSchema(value = AdoptionStarted.class, responseCode = "202")
-    public Response upload(@BeanParam SerialParameters said, InputStream list) throws IOException {
-        return switch (uploading.upload(said.gtin(), said.form(), list)) {
+    public Response upload(
+            @BeanParam SerialParameters said,
+            @Parameter(description = "serial takes them as they are written, also those that look damaged")
+                    @QueryParam("accept")
+                    @DefaultValue("")
+                    String accept,
+            InputStream list)
+            throws IOException {
+        return switch (uploading.upload(said.gtin(), said.form(), accept.equals("serial"), list)) {
             case ListOutcome.Stored stored ->
                 Response.accepted(new AdoptionStarted(
                                 stored.ids().getFirst(), stored.ids().getLast(), stored.added()))

@@ -75,6 +75,81 @@ class FileValuesIT {
     }
 
     @Test
+    void anyCounterIsAskedAboutBesideIdentifiersUnderAnyHeader() {
+        String dryRun = "dry-runs/adoptions?gtin=" + gtin;
+        for (String file : List.of("Label 1 2", "产品编号 1 3", "Tag 501 502", "编号 001 002", "标签 1. 2.")) {
+            String[] words = file.split(" ", -1);
+            assertThat(ADMIN.csv(dryRun, "S/N," + words[0], words[1] + ",QX10001", words[2] + ",QX10002").text())
+                    .as(file)
+                    .contains("table.column-unclear");
+        }
+        ADMIN.csv(adoptions, "S/N,Date", "501,20270101", "502,20270102").expect(200);
+
+        ADMIN.csv(adoptions + "&column=serial:Plate", "serial,Plate", "RM1001,7").expect(200);
+        assertThat(ADMIN.csv(adoptions, "serial,Plate", "RM1002,1", "RM1003,2").faults())
+                .containsExactly("table.column-unclear");
+    }
+
+    @Test
+    void aLinkWithTheSerialIsAskedAboutOnlyIfItCouldBeAdopted() {
+        String[] file = {"序列号,二维码", "QL10001,https://a.example/s?c=QL10001"};
+        assertThat(ADMIN.csv(adoptions + "&alone=true", file).faults()).containsExactly("table.column-unclear");
+        ADMIN.csv(adoptions, file).expect(200);
+    }
+
+    @Test
+    void aSecondNameDoesNotCollideWithTheUsualOne() {
+        ADMIN.certified(ADMIN.csv("products", "69码,商品条码,名称,商品编码,产品编号", "1," + gtin + ",水壶,A1,B1"));
+        assertThat(ADMIN.get("products?gtin=" + gtin).text()).contains("水壶");
+        ADMIN.csv(adoptions, "序列号,条码,69码,国际条码", "QS1," + gtin + "," + gtin + "," + gtin).expect(200);
+
+        Batch jars = BRAND.issued(BRAND.product("Jar"), 1);
+        String vouchers = "campaigns/" + BRAND.offerVouchers(jars, "A") + "/vouchers";
+        assertThat(Stream.of("券号,兑换码\nQ1001,", "code\n"))
+                .map(start -> ADMIN.csv(vouchers, start + jars.ref() + "-B").expect(200).object().getInt("added"))
+                .containsExactly(1, 0);
+    }
+
+    @Test
+    void aLongListIsJudgedLikeATable() {
+        String lists = "adoptions/lists?gtin=" + gtin;
+        Map.of(
+                        "RL1001-RL1003", "table.several",
+                        "86012345678901000000", "table.digits-lost",
+                        "10%", "table.no-identifier",
+                        "2-Jan", "table.no-identifier",
+                        "END", "table.no-identifier",
+                        "'RL1009", "table.apostrophe")
+                .forEach((line, fault) -> assertThat(ADMIN.csv(lists, "serial", "RL1000", line).faults())
+                        .containsExactly(fault));
+        String[] longer = Stream.concat(IntStream.range(0, 2_100).mapToObj(at -> "RL" + at), Stream.of("10%"))
+                .toArray(String[]::new);
+        assertThat(ADMIN.csv(lists, longer).faults()).containsExactly("table.no-identifier");
+
+        ADMIN.csv(lists + "&accept=serial", "'RL1001-RL1003", "'2-Jan").expect(202);
+        ADMIN.csv(adoptions + "&accept=serial", "serial", "'100001", "'2701.01").expect(200);
+        assertThat(List.of("RL1001-RL1003", "2-Jan", "2701.01")).allMatch(this::isAdopted);
+    }
+
+    @Test
+    void daysDeadlinesAndWavesOfAnErpDoNotStopAShipment() {
+        Batch tea = BRAND.issued(BRAND.product("Tea"), 2);
+        ADMIN.record("releases", tea.items(0, 0).and("lot", "L1"));
+        ADMIN.record("releases", tea.items(1, 1).and("lot", "L2"));
+        ADMIN.csv("tiers/imports", "客户名称,销售区域", "华南茶行,广东").expect(200);
+        APPLICATION.settleAndPublish();
+        String row = tea.code(0) + ",华南茶行,";
+
+        assertThat(ADMIN.csv("imports?act=ship", "code,to,单据日期,发货日期,批次", row + "2020-01-01,2020-01-02,1").text())
+                .contains("\"good\":1", "table.untimed", "table.no-such-lot");
+        assertThat(faults("ship&column=at:Belegdatum", "code,to,Belegdatum", row + "01.01.2020"))
+                .containsExactly("2 TIME_WINDOW");
+        assertThat(faults("ship", "code,客户,单据日期", row + "2020-01-01")).containsExactly("2 TIME_WINDOW");
+        assertThat(faults("ship", "code,to,批次", row + "L2")).containsExactly("2 OTHER_LOT");
+        assertThat(faults("ship", "code,经销商,客户", row + "张三")).isEmpty();
+    }
+
+    @Test
     void aDoubtedSerialIsAdoptedWhenTheSenderMeansIt() {
         assertThat(ADMIN.csv(adoptions, "serial", "A1001-A1003").faults()).containsExactly("table.several");
         assertThat(ADMIN.csv(adoptions, "serial,结束序列号", "A1001,A1003").faults())

@@ -1,0 +1,38 @@
+package com.jitrace.app.web.console.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.time.ZoneOffset;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.testing.TestApplication;
+import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import jakarta.faces.model.SelectItem;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.testing.Batch;
+
+class PreviewFormIT {
+    @Test
+    void aColumnThatMarksRowsIsShownAsUnderstood() {
+        TestBrand brand = TestBrand.shared();
+        Batch tea = brand.issued(brand.product("Tea"), 2);
+        byte[] file = ("code,作废状态\n" + tea.code(0) + ",未作废\n" + tea.code(1) + ",已作废").getBytes(StandardCharsets.UTF_8);
+        ImportOutcome.Preview preview = (ImportOutcome.Preview) brand.organisation.as(
+                Role.BRAND_ADMIN,
+                () -> TestApplication.running().the(ImportingMovements.class).read("release", file, ZoneOffset.UTC));
+
+        PreviewForm form = new PreviewForm(preview.check(), Texts.in(Language.ENGLISH));
+        assertThat(form.columns().get(1).meanings())
+                .map(SelectItem::getLabel)
+                .startsWith("Marks rows that are not recorded", "Not used, and record these rows");
+        for (Language language : Language.CONSOLE) {
+            Texts texts = Texts.in(language);
+            assertThat(new PreviewForm(preview.check(), texts).faults().getFirst().advice())
+                    .contains(texts.say("movements.leave-out"))
+                    .doesNotContain("REST", "ignore=");
+        }
+    }
+}
