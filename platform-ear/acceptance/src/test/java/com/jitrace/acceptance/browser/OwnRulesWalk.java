@@ -1,5 +1,7 @@
 package com.jitrace.acceptance.browser;
 
+import java.time.Duration;
+import com.jitrace.launcher.process.Deadline;
 import org.assertj.core.api.Assertions;
 import com.microsoft.playwright.options.FilePayload;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ import com.jitrace.launcher.cli.FirstBrandCommand;
 final class OwnRulesWalk implements AutoCloseable {
     private static final String ADMIN = "quality@works.example";
 
+    private static final Duration NOTED_WITHIN = Duration.ofMinutes(2);
     private static final String FILE_LENGTH = "async link => (await (await fetch(link.href)).arrayBuffer()).byteLength";
 
     private final Desk desk;
@@ -93,8 +96,7 @@ final class OwnRulesWalk implements AutoCloseable {
                 .fill("attach-codes", tin)
                 .click("attach");
 
-        page.navigate(tin + "?lang=en");
-        DeskSteps.until(desk, "[data-testid=item-facts]", "Picture of the tin");
+        Deadline.await(NOTED_WITHIN, () -> page.navigate(tin + "?lang=en").text().contains("Picture of the tin"));
         assertThat(page.getByTestId("item-facts")).containsText(Pattern.compile("Score\\s*92"));
         assertThat(page.locator("body")).not().containsText("Bench seven");
         Assertions.assertThat(page.getByTestId("fact-last.tasting.lab-report").locator("a").evaluate(FILE_LENGTH)).isEqualTo(report.length);
