@@ -47,7 +47,7 @@ public final class RuleWording {
 
     /** What it does when a value is missing; "" if it compares none. */
     public String ifMissing(RuleDefinition rule) {
-        if (rule.require().stream().anyMatch(row -> row.operator().needsOperand())) {
+        if (rule.require().stream().anyMatch(row -> row.operator() != Operator.EMPTY)) {
             return texts.say("own-rules.missing.acts");
         }
         return rule.when().stream().anyMatch(row -> row.operator().needsOperand()) ? texts.say("own-rules.missing.rests") : "";
