@@ -1,6 +1,5 @@
 package com.jitrace.chain.cli;
 
-import com.jitrace.chain.proof.FactCheck;
 import static com.jitrace.chain.proof.JsonParts.child;
 import static com.jitrace.chain.proof.NotProved.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,6 +8,7 @@ import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Malformed;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.proof.AnswerCheck;
+import com.jitrace.chain.proof.FactCheck;
 import com.jitrace.chain.proof.FileSet;
 import com.jitrace.chain.proof.Label;
 import com.jitrace.chain.proof.LooseJsonReader;

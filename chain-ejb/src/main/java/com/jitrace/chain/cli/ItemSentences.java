@@ -1,7 +1,7 @@
 package com.jitrace.chain.cli;
 
-import static com.jitrace.chain.proof.JsonParts.children;
 import static com.jitrace.chain.proof.JsonParts.child;
+import static com.jitrace.chain.proof.JsonParts.children;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -44,7 +44,8 @@ final class ItemSentences {
                         + child(answer, "product").text("name"))
                 .replaceAll("\\p{Cc}", " "));
         children(answer, "facts")
-                .forEach(fact -> lines.add(("recorded: " + fact.text("name") + " is " + fact.text("value")).replaceAll("\\p{Cc}", " ")));
+                .forEach(fact -> lines.add(
+                        ("recorded: " + fact.text("name") + " is " + fact.text("value")).replaceAll("\\p{Cc}", " ")));
         Stream.of(
                         Optional.ofNullable(WARNINGS.get(proved.status())),
                         owner.get("disputed")

@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 
 /** Checks the step values and files that an answer shows, once the item's state and journey are proved (docs/spec/proof.md). */
 public final class FactCheck {
-    private static final Set<String> CHANGES_ITS_UNIT = Set.of("pack", "unpack", "ship", "sell", "cancel", "destroy", "claim", "assemble");
+    private static final Set<String> CHANGES_ITS_UNIT =
+            Set.of("pack", "unpack", "ship", "sell", "cancel", "destroy", "claim", "assemble");
     private static final int UNIT_LEVELS_MAX = 5;
 
     private final Signers signers;
@@ -54,7 +55,8 @@ public final class FactCheck {
             if (fact.get("address").isPresent()) {
                 String name = fact.text("name");
                 require(
-                        fact.text("address").matches("/media/\\w+/\\d+/\\w+\\.\\w+"), "facts: " + name + " has no address on this server");
+                        fact.text("address").matches("/media/\\w+/\\d+/\\w+\\.\\w+"),
+                        "facts: " + name + " has no address on this server");
                 require(
                         Hash.over(server.read(fact.text("address"))).hex().equals(fact.text("value")),
                         "facts: " + name + " is not the file that was recorded");
@@ -64,7 +66,8 @@ public final class FactCheck {
 
     private void check(CanonicalJson fact) {
         long index = fact.whole("entry");
-        CanonicalJson entry = Optional.ofNullable(entries.get(index)).orElseThrow(() -> new NotProved("facts: the proof lacks entry " + index));
+        CanonicalJson entry = Optional.ofNullable(entries.get(index))
+                .orElseThrow(() -> new NotProved("facts: the proof lacks entry " + index));
         CanonicalJson document = documents.getOrDefault(textOrEmpty(child(entry, "body"), "doc"), CanonicalJson.EMPTY);
         require(
                 fact.text("name").startsWith("file.")
@@ -77,7 +80,8 @@ public final class FactCheck {
         String batch = item.text("ref") + "/";
         boolean isOfItem = document.optionalText("items")
                 .map(items -> items.startsWith(batch) && hasItem(items.substring(batch.length())))
-                .orElseGet(() -> document.get("lot").isPresent() && document.get("lot").equals(child(item, "value").get("lot")));
+                .orElseGet(() -> document.get("lot").isPresent()
+                        && document.get("lot").equals(child(item, "value").get("lot")));
         return isOfItem
                 && textOrEmpty(document, "t").equals("file")
                 && fact.text("name").equals("file." + document.text("kind"))
@@ -91,7 +95,9 @@ public final class FactCheck {
                         .filter(batch -> batch.whole("index") == index - note.whole("i") - 1)
                         .map(signers::included)
                         .anyMatch(batch -> batch.text("t").equals("batch")
-                                && batch.text("author").equals(child(child(proof, "state"), "value").text("brand")));
+                                && batch.text("author")
+                                        .equals(child(child(proof, "state"), "value")
+                                                .text("brand")));
     }
 
     private boolean isRecorded(CanonicalJson fact, CanonicalJson list) {
@@ -101,7 +107,9 @@ public final class FactCheck {
                         .filter(Objects::nonNull)
                         .anyMatch(one -> one.text("value").equals(fact.text("value"))
                                 && one.text("name").startsWith("x.")
-                                && fact.text("name").equals("last." + one.text("step").replaceFirst("^x\\.", "") + one.text("name").substring(1)));
+                                && fact.text("name")
+                                        .equals("last." + one.text("step").replaceFirst("^x\\.", "")
+                                                + one.text("name").substring(1)));
     }
 
     /** Whether the entry names the item, or a unit that the item was in at that time. */
@@ -112,7 +120,8 @@ public final class FactCheck {
         Optional<String> unit = packedInto(
                 index,
                 one -> CHANGES_ITS_UNIT.contains(one.text("t"))
-                        && (namesItem(one) || textOrEmpty(child(one, "body"), "item").equals(proof.text("item"))));
+                        && (namesItem(one)
+                                || textOrEmpty(child(one, "body"), "item").equals(proof.text("item"))));
         for (int level = 0; unit.isPresent() && level < UNIT_LEVELS_MAX; level++) {
             String inner = unit.get();
             if (inner.equals(textOrEmpty(child(entry, "body"), "unit"))) {
@@ -133,7 +142,8 @@ public final class FactCheck {
     }
 
     private boolean namesItem(CanonicalJson entry) {
-        return children(child(entry, "body"), "items").stream().anyMatch(some -> some.text("b").equals(item.text("ref")) && hasItem(some.text("r")));
+        return children(child(entry, "body"), "items").stream()
+                .anyMatch(some -> some.text("b").equals(item.text("ref")) && hasItem(some.text("r")));
     }
 
     private boolean hasItem(String ranges) {

@@ -46,7 +46,12 @@ final class BrandTemplate {
                         .map(field -> field(field, false))
                         .toList(),
                 file.files().stream()
-                        .map(kind -> new FileKind(prefix + kind.id(), label(kind.label()), kind.closed(), kind.certificate(), kind.bySuppliers()))
+                        .map(kind -> new FileKind(
+                                prefix + kind.id(),
+                                label(kind.label()),
+                                kind.closed(),
+                                kind.certificate(),
+                                kind.bySuppliers()))
                         .toList(),
                 file.steps().stream().map(this::step).toList(),
                 file.rules().stream().flatMap(rule -> rule(rule).stream()).toList(),

@@ -85,7 +85,12 @@ public final class PackFileReader {
 
     private static FileKind fileKind(JsonPlace kind) {
         kind.allowOnly("id", "label", "closed", "certificate", "bySuppliers");
-        return new FileKind(kind.get("id").text(), kind.localizedText("label"), kind.flag("closed"), kind.flag("certificate"), kind.flag("bySuppliers"));
+        return new FileKind(
+                kind.get("id").text(),
+                kind.localizedText("label"),
+                kind.flag("closed"),
+                kind.flag("certificate"),
+                kind.flag("bySuppliers"));
     }
 
     private static StepDefinition step(JsonPlace step) {

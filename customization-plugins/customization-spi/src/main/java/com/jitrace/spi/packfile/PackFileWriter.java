@@ -33,7 +33,13 @@ public final class PackFileWriter {
     }
 
     private static JsonValue fileKind(FileKind kind) {
-        return new JsonMembers().text("id", kind.id()).localized("label", kind.label()).flag("closed", kind.closed()).flag("certificate", kind.certificate()).flag("bySuppliers", kind.bySuppliers()).build();
+        return new JsonMembers()
+                .text("id", kind.id())
+                .localized("label", kind.label())
+                .flag("closed", kind.closed())
+                .flag("certificate", kind.certificate())
+                .flag("bySuppliers", kind.bySuppliers())
+                .build();
     }
 
     private static JsonValue step(StepDefinition step) {

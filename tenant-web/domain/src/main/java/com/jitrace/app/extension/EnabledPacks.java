@@ -16,7 +16,11 @@ public class EnabledPacks {
     private static final int BYTES_PER_PART = 3_000;
 
     private static final QueryCache.Query<BrandPacks> CHOSEN = new QueryCache.Query<>(
- packs -> BYTES_PER_PART * (packs.own().file().allFields().size() + packs.own().file().rules().size()), "pack_choice", RuleSetRepository.TABLE);
+            packs -> BYTES_PER_PART
+                    * (packs.own().file().allFields().size()
+                            + packs.own().file().rules().size()),
+            "pack_choice",
+            RuleSetRepository.TABLE);
 
     private final InstalledPacks installed;
     private final Databases databases;
@@ -42,7 +46,10 @@ public class EnabledPacks {
                 session,
                 CHOSEN,
                 List.of(),
-                () -> new BrandPacks(installed.all(), PackChoice.all(session), ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
+                () -> new BrandPacks(
+                        installed.all(),
+                        PackChoice.all(session),
+                        ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
     }
 
     /** The own rules that judge the entry at this place in the log. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.spi.packfile.PackFileReader;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.PackFileReader;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -57,8 +57,8 @@ public class InstalledPacks {
     }
 
     Optional<PackFile> template(String id, Duration limit) {
-        return find(id)
-                .flatMap(pack -> call(pack, "template", limit, code -> code.template().map(PackFileReader::readTrusted)))
+        return find(id).flatMap(pack ->
+                        call(pack, "template", limit, code -> code.template().map(PackFileReader::readTrusted)))
                 .flatMap(template -> template);
     }
 

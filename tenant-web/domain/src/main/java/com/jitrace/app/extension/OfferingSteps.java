@@ -1,18 +1,12 @@
 package com.jitrace.app.extension;
 
-import java.util.stream.Collectors;
-import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Organisation;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import com.jitrace.spi.BusinessStep;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.document.StepDocument;
@@ -20,11 +14,17 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.BusinessStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Says which steps and fields the signed-in organisation gets from the packs of the brands that it works for, and words those that it has stored. */
 @ApplicationScoped
@@ -49,7 +49,12 @@ public class OfferingSteps {
     private final Organisations organisations;
 
     @Inject
-    OfferingSteps(UnitOfWork unitOfWork, Partnerships partnerships, EnabledPacks packs, PackLabels labels, Organisations organisations) {
+    OfferingSteps(
+            UnitOfWork unitOfWork,
+            Partnerships partnerships,
+            EnabledPacks packs,
+            PackLabels labels,
+            Organisations organisations) {
         this.organisations = organisations;
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
@@ -74,7 +79,12 @@ public class OfferingSteps {
             // two brands can use one id for different steps
             if (withSteps.size() > 1) {
                 own = own.withId(OwnRules.taggedId(party.tenant()));
-                brands.put(own, organisations.find(party.tenant()).map(Organisation::name).orElse(""));
+                brands.put(
+                        own,
+                        organisations
+                                .find(party.tenant())
+                                .map(Organisation::name)
+                                .orElse(""));
             }
             all.add(own);
         }
@@ -128,17 +138,25 @@ public class OfferingSteps {
                         .findFirst()
                         .flatMap(StepDocument::of)
                         .map(document -> {
-                            BrandPacks brand = packs.of(organisations.partyById(event.author()).map(Party::tenant).orElse(self));
+                            BrandPacks brand = packs.of(organisations
+                                    .partyById(event.author())
+                                    .map(Party::tenant)
+                                    .orElse(self));
                             Map<Boolean, Map<String, String>> byIsFile = document.values().entrySet().stream()
                                     .collect(Collectors.partitioningBy(
-                                            one -> brand.field(one.getKey()).filter(PackField::isFile).isPresent(),
+                                            one -> brand.field(one.getKey())
+                                                    .filter(PackField::isFile)
+                                                    .isPresent(),
                                             Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
                             return new StoredStep(
                                     Optional.of(document.step())
                                             .filter(step -> !step.equals(event.act()))
                                             .map(step -> Translated.by(reader -> labels.ofStep(brand, step, reader))),
-                                    labels.of(brand, new StepDocument(document.step(), byIsFile.getOrDefault(false, Map.of())), language),
- labels.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
+                                    labels.of(
+                                            brand,
+                                            new StepDocument(document.step(), byIsFile.getOrDefault(false, Map.of())),
+                                            language),
+                                    labels.of(brand, byIsFile.getOrDefault(true, Map.of()), language));
                         });
     }
 }

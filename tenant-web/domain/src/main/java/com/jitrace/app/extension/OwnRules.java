@@ -1,37 +1,38 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.spi.packfile.FieldDefinition;
-import com.jitrace.spi.Values;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.text.Texts;
-import java.util.stream.Stream;
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.spi.packfile.StepDefinition;
-import java.util.Set;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.spi.packfile.RuleDefinition;
-import com.jitrace.spi.ProcessStep;
-import com.jitrace.spi.PackTexts;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import com.jitrace.app.text.Languages;
+import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.text.Language;
-import com.jitrace.spi.ItemContext;
-import com.jitrace.spi.packfile.FilePack;
-import com.jitrace.spi.packfile.Facts;
-import com.jitrace.spi.packfile.Fact;
-import java.util.stream.Collectors;
-import com.jitrace.spi.Finding;
+import com.jitrace.app.text.Languages;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Finding;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.PackTexts;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.FilePack;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.RuleDefinition;
+import com.jitrace.spi.packfile.StepDefinition;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One version of a brand's own fields, steps and rules, as the pack {@code x}. */
 public final class OwnRules {
     /** The id of an installed pack has at least two characters. */
     public static final String PACK = "x";
+
     public static final OwnRules NONE = new OwnRules(0, 0, PackFile.EMPTY);
 
     /** Tells who records a step that its values are outside their limits. */
@@ -139,8 +140,10 @@ public final class OwnRules {
         return file().step(step.name())
                 .filter(known -> !known.isOfPlatform() || known.hasLimits())
                 .map(known -> Map.of(
-                        PREFIX + Facts.PASSED, pack.passes(step, item) ? "yes" : "no",
-                        PREFIX + Facts.VERSION, String.valueOf(version)))
+                        PREFIX + Facts.PASSED,
+                        pack.passes(step, item) ? "yes" : "no",
+                        PREFIX + Facts.VERSION,
+                        String.valueOf(version)))
                 .orElse(Map.of());
     }
 
@@ -154,7 +157,8 @@ public final class OwnRules {
         String id = document.step().startsWith(PREFIX) ? document.step().substring(PREFIX.length()) : document.step();
         return Optional.ofNullable(document.values().get(PREFIX + Facts.PASSED))
                 .map("yes"::equals)
-                .filter(passed -> !passed || file().step(id).filter(StepDefinition::hasLimits).isPresent());
+                .filter(passed -> !passed
+                        || file().step(id).filter(StepDefinition::hasLimits).isPresent());
     }
 
     /** The id under which a partner of several brands is offered this brand's pack, like {@code x@1f0c9a2e}. */

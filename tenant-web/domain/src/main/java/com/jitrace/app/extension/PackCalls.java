@@ -1,6 +1,5 @@
 package com.jitrace.app.extension;
 
-import java.util.Comparator;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.DocumentValue;
 import com.jitrace.spi.Finding;
@@ -12,6 +11,7 @@ import com.jitrace.spi.Report;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +97,10 @@ public class PackCalls {
     /** A failure is said, because the missing reason may be a warning. */
     public List<PackFinding> verdictReasons(PackItem item) {
         PackDescription pack = item.pack();
-        return call(item, "verdictReasons", code -> bounded(item, code.verdictReasons(item.context(), item.circumstances())).stream()
+        return call(
+                        item,
+                        "verdictReasons",
+                        code -> bounded(item, code.verdictReasons(item.context(), item.circumstances())).stream()
                                 .map(finding -> worded(pack, finding)
                                         .forConsumers(reader -> pack.texts(
                                                         reader.language().locale())
@@ -111,7 +114,8 @@ public class PackCalls {
 
     /** "" for a label without one; empty when the pack fails. */
     public Optional<String> labelVintage(PackItem item) {
-        return call(item,
+        return call(
+                item,
                 "labelVintage",
                 code -> AnswerWording.atMost(
                         LABEL_LINE_CHARACTERS_MAX,
@@ -120,7 +124,8 @@ public class PackCalls {
 
     /** @param languages the reader's, best first */
     public List<ShownSection> consumerSections(PackItem item, List<Locale> languages) {
-        return call(item,
+        return call(
+                        item,
                         "consumerSections",
                         code -> new AnswerWording(item, languages).sections(code.consumerSections(item.context())))
                 .orElse(List.of());
@@ -128,14 +133,16 @@ public class PackCalls {
 
     /** Empty when the pack fails. */
     public Optional<List<ShownSection>> electronicLabel(PackItem item, List<Locale> languages) {
-        return call(item,
+        return call(
+                item,
                 "electronicLabel",
                 code -> new AnswerWording(item, languages).sections(code.electronicLabel(item.context())));
     }
 
     /** Empty when the pack fails. */
     public Optional<List<String>> labelLines(PackItem item, Locale language) {
-        return call(item,
+        return call(
+                item,
                 "labelLines",
                 code -> PackRunner.atMost(LABEL_LINES_MAX, code.labelLines(item.context())).stream()
                         .map(line -> AnswerWording.atMost(
@@ -147,13 +154,13 @@ public class PackCalls {
     }
 
     public boolean requiresQrCode(PackItem item) {
-        return call(item, "requiresQrCode", IndustryPack::requiresQrCode)
-                .orElse(false);
+        return call(item, "requiresQrCode", IndustryPack::requiresQrCode).orElse(false);
     }
 
     /** The rows for the item's newest step; empty when the pack fails. */
     public Optional<List<List<String>>> reportRows(PackItem item, Report report, Report.Goods goods, Locale language) {
-        return call(item,
+        return call(
+                item,
                 "reportRows",
                 code -> new AnswerWording(item.pack().texts(language))
                         .reportRows(
@@ -173,7 +180,8 @@ public class PackCalls {
 
     private Optional<List<PackFinding>> findings(
             PackItem item, String method, Function<IndustryPack, List<Finding>> call) {
-        return call(item,
+        return call(
+                item,
                 method,
                 code -> bounded(item, call.apply(code)).stream()
                         .map(finding -> worded(item.pack(), finding))
@@ -182,13 +190,19 @@ public class PackCalls {
 
     /** Own rules run on the caller's thread, because all brands would otherwise share the few slots of one pack. */
     private <T> Optional<T> call(PackItem item, String method, Function<IndustryPack, T> call) {
-        return item.enabled().own().map(own -> call.apply(own.pack())).or(() -> packs.call(item.pack(), method, limit, call));
+        return item.enabled()
+                .own()
+                .map(own -> call.apply(own.pack()))
+                .or(() -> packs.call(item.pack(), method, limit, call));
     }
 
     /** Many of a brand's rules can fire at once, which is no fault. */
     private static List<Finding> bounded(PackItem item, List<Finding> findings) {
         return item.pack().isOwn()
-                ? findings.stream().sorted(Comparator.comparing(Finding::severity)).limit(FINDINGS_MAX).toList()
+                ? findings.stream()
+                        .sorted(Comparator.comparing(Finding::severity))
+                        .limit(FINDINGS_MAX)
+                        .toList()
                 : PackRunner.atMost(FINDINGS_MAX, findings);
     }
 
@@ -197,7 +211,8 @@ public class PackCalls {
                 pack.id(),
                 Objects.requireNonNull(finding.severity()),
                 AnswerWording.atMost(CODE_CHARACTERS_MAX, finding.text().key()),
-                Translated.by(language -> text(pack, pack.texts(language.locale()).say(finding.text()))));
+                Translated.by(
+                        language -> text(pack, pack.texts(language.locale()).say(finding.text()))));
     }
 
     private static String text(PackDescription pack, String said) {

@@ -1,10 +1,10 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.spi.packfile.StepDefinition;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.StepDefinition;
 import java.util.Optional;
 import org.hibernate.Session;
 
@@ -39,7 +39,9 @@ public record PackCursor(Session session) {
 
     /** The same for a new version of the own rules, which begins after its note. */
     public void follow(PackFile own, long leafIndex) {
-        if (!own.rules().isEmpty() || own.steps().stream().anyMatch(StepDefinition::hasLimits) || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
+        if (!own.rules().isEmpty()
+                || own.steps().stream().anyMatch(StepDefinition::hasLimits)
+                || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                             leafIndex,

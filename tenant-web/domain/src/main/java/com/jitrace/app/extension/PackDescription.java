@@ -1,21 +1,21 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.spi.Values;
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.spi.ItemContext;
-import java.util.HashMap;
-import com.jitrace.spi.packfile.Facts;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ConsumerPanel;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.IndustryPack;
+import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.MessageBundle;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Report;
+import com.jitrace.spi.Values;
+import com.jitrace.spi.packfile.Facts;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,7 +70,17 @@ public record PackDescription(
 
     PackDescription withId(String other) {
         return new PackDescription(
-                other, version, texts, productAttributes, lotAttributes, stepAttributes, businessSteps, settings, reports, panel, examples);
+                other,
+                version,
+                texts,
+                productAttributes,
+                lotAttributes,
+                stepAttributes,
+                businessSteps,
+                settings,
+                reports,
+                panel,
+                examples);
     }
 
     private static <T> List<T> bounded(List<T> declared) {
@@ -177,7 +187,9 @@ public record PackDescription(
 
     /** Whether a product with these values is of the pack's industry. */
     public boolean concerns(Map<String, String> product) {
-        return isOwn() || productAttributes.isEmpty() || product.keySet().stream().anyMatch(this::owns);
+        return isOwn()
+                || productAttributes.isEmpty()
+                || product.keySet().stream().anyMatch(this::owns);
     }
 
     /** Whether the name is of the form {@code pack.…}. */

@@ -1,11 +1,11 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.spi.packfile.FieldDefinition;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ValueType;
+import com.jitrace.spi.packfile.FieldDefinition;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package com.jitrace.app.extension;
 
-import java.util.Set;
-import com.jitrace.spi.Circumstances;
 import com.jitrace.app.text.PhraseBook;
 import com.jitrace.app.text.Texts;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.ValueType;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

@@ -1,13 +1,12 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.Texts;
-import java.util.stream.Stream;
-import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Phrase;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 

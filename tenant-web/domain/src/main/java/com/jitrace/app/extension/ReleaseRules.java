@@ -28,7 +28,8 @@ public final class ReleaseRules {
         List<ProcessStep> past = item.context().steps();
         boolean takenIn =
                 step.by().isBrand() && (step.is(Act.RECEIVE) || step.name().equals("build-in"));
-        boolean implied = !item.pack().isOwn() && item.context().last("commission").isPresent()
+        boolean implied = !item.pack().isOwn()
+                && item.context().last("commission").isPresent()
                 && (takenIn || goesToMarket(step, past))
                 && IntStream.range(0, past.size()).noneMatch(at -> goesToMarket(past.get(at), past.subList(0, at)))
                 && !needValues(item.pack());

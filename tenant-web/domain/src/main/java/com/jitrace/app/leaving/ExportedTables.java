@@ -1,6 +1,5 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.channel.alert.Alerts;
 import com.jitrace.app.channel.casefacts.VisitedItems;
 import com.jitrace.app.consumer.campaign.Campaign;
@@ -26,6 +25,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.author.PassportPermit;
 import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.link.SupplyRows;
 import com.jitrace.app.sync.readmodel.ItemRun;

@@ -72,8 +72,7 @@ class SiteRecords {
 
     private static JsonObjectBuilder answer(Verdict verdict, Optional<Proof> proof) {
         JsonObjectBuilder answer = JsonFactory.object();
-        VerdictJson.of(verdict, proof.map(Proof::forSite), Language.ENGLISH)
-                .forEach(answer::add);
+        VerdictJson.of(verdict, proof.map(Proof::forSite), Language.ENGLISH).forEach(answer::add);
         List.of("code", "serial", "headline", "reference", "reasons", "checks", "findings", "inside", "facts")
                 .forEach(answer::remove);
         return answer.add("state", provableState(verdict).name());

@@ -1,9 +1,9 @@
 package com.jitrace.app.table;
 
-import java.util.stream.Stream;
 import com.jitrace.app.text.Spelling;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a column of identifiers without the marks that exports add. */
 public final class IdentifierCells {

@@ -25,8 +25,8 @@ public final class MarkedCells implements Predicate<String> {
     private static final Pattern ACTIVE = Pattern.compile("(is|是否)?(active|enabled|启用|可用|aktiv|actif|activo)(状态)?");
     private static final Pattern LAST_DAY = Pattern.compile(
             "ends?(at|on|date)?|valid(until|to|through)|(date)?expire[sd](at|on|date)?|(结束|截止|过期|失效|到期)(时间|日期)|gultigbis");
-    private static final Pattern USES_LEFT = Pattern.compile(
-            "(剩余(可用|使用)?|可用)次数|remaining(uses|usage|redemptions)|(uses|redemptions)(left|remaining)");
+    private static final Pattern USES_LEFT =
+            Pattern.compile("(剩余(可用|使用)?|可用)次数|remaining(uses|usage|redemptions)|(uses|redemptions)(left|remaining)");
     private static final Pattern UNIT = Pattern.compile("[(（\\[][^)）\\]]*[)）\\]]$");
 
     /** A stock or a difference can be negative beside goods that count. */

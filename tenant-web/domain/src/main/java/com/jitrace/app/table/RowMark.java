@@ -63,8 +63,9 @@ public enum RowMark {
         hasPhrases = !phrases.equals(NO_WORD);
         phrase = Pattern.compile("(?i)(?=" + phrases + ")" + NOT_DENIED);
         word = Pattern.compile(words);
-        flag = Pattern.compile("(is|times|是否)?(" + words
-                + ")(flag|status|at|on|date|time|(?<=ed)by|count|intotal|qty|quantity|amount|am|标[志记识]|状态|时间|日期|次数|数量|金额|人)?");
+        flag = Pattern.compile(
+                "(is|times|是否)?(" + words
+                        + ")(flag|status|at|on|date|time|(?<=ed)by|count|intotal|qty|quantity|amount|am|标[志记识]|状态|时间|日期|次数|数量|金额|人)?");
     }
 
     /** Whether the whole text is a word for it, or a short remark that says it. */

@@ -1,9 +1,7 @@
 package com.jitrace.app.table;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.poi.hssf.record.common.UnicodeString;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.text.Sentence;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.poi.hssf.record.common.UnicodeString;
 import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFCellStyle;
 import org.apache.poi.hssf.usermodel.HSSFFormulaEvaluator;

@@ -1,9 +1,10 @@
 package com.jitrace.app.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.LocalDate;
-import java.util.List;
 import java.util.EnumSet;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

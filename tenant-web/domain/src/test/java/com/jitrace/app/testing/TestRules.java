@@ -1,12 +1,13 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.extension.editing.RuleSetPublicationService;
+
 import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.extension.editing.RuleSetNoteTask;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.table.ListOutcome;
+import java.nio.charset.StandardCharsets;
 
 /** Puts a brand's pack file in force as its administrator would. */
 public final class TestRules {
@@ -15,7 +16,11 @@ public final class TestRules {
     /** Imports it, tries it and publishes it, unless it is in force. */
     public static void publish(SignedIn administrator, String json) {
         TestApplication application = TestApplication.running();
-        assertThat(application.as(administrator, () -> application.the(RuleSetDraftService.class).importFile(json.getBytes(StandardCharsets.UTF_8))))
+        assertThat(application.as(
+                        administrator,
+                        () -> application
+                                .the(RuleSetDraftService.class)
+                                .importFile(json.getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(ListOutcome.Stored.class);
         RuleSetPublicationService publication = application.the(RuleSetPublicationService.class);
         if (application.as(administrator, publication::startDryRun).isEmpty()) {

@@ -14,7 +14,14 @@ public final class CheckerFiles {
     public static final String JAVA_PROGRAM = "jitrace-checker.jar";
     public static final String SITE_PAGE = "site.html";
     public static final List<String> SITE_ASSETS = List.of(
-            "site.js", "details.js", "facts.js", "verifier.js", "digest.js", "noble-ed25519.js", "noble-sha2.js", "public.css");
+            "site.js",
+            "details.js",
+            "facts.js",
+            "verifier.js",
+            "digest.js",
+            "noble-ed25519.js",
+            "noble-sha2.js",
+            "public.css");
 
     /** Each after those that it imports. */
     private static final List<String> MODULES =

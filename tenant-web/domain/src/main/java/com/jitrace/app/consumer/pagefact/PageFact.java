@@ -1,15 +1,15 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.extension.PackField;
-import java.util.Optional;
-import java.util.Locale;
-import java.util.List;
-import com.jitrace.app.text.Amount;
-import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.text.Amount;
+import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.StepDefinition;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A value or file that an item's page shows.
@@ -18,7 +18,8 @@ import com.jitrace.spi.packfile.StepDefinition;
  * @param entry the log index of its step or note
  * @param documents canonical JSON; they lead from that entry to the value and reveal nothing else
  */
-public record PageFact(OwnRules rules, Fact fact, String value, long entry, List<String> documents, Optional<File> file) {
+public record PageFact(
+        OwnRules rules, Fact fact, String value, long entry, List<String> documents, Optional<File> file) {
     /**
      * @param address its path on this site
      * @param isOfOneItem whether it is attached to this item alone; never a step's file, which may be a photographed report
@@ -46,15 +47,21 @@ public record PageFact(OwnRules rules, Fact fact, String value, long entry, List
             return rules.file().fileKind(fact.key()).orElseThrow().label().in(language);
         }
         StepDefinition step = rules.file().step(fact.step()).orElseThrow();
-        String name = step.isOfPlatform() ? text.say("act." + step.id()) : step.label().in(language);
-        return fact.field().map(field -> name + " · " + field.label().in(language)).orElse(name);
+        String name = step.isOfPlatform()
+                ? text.say("act." + step.id())
+                : step.label().in(language);
+        return fact.field()
+                .map(field -> name + " · " + field.label().in(language))
+                .orElse(name);
     }
 
     /** The value in words; of a file, its kind and size. */
     public String text(Texts text) {
         return file.map(one -> one.kind().label() + ", " + Amount.ofBytes(one.bytes()))
                 .or(() -> fact.field()
-                        .map(field -> new PackField(rules.description(), rules.pack().attribute(field)).format(value, text.language().locale())))
+                        .map(field -> new PackField(
+                                        rules.description(), rules.pack().attribute(field))
+                                .format(value, text.language().locale())))
                 .orElseGet(() -> text.say(value.equals("yes") ? "page.passed" : "page.not-passed"));
     }
 }

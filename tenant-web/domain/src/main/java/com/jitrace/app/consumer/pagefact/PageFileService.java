@@ -1,14 +1,14 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import com.jitrace.app.goods.media.MediaFile;
-import java.util.List;
-import jakarta.inject.Inject;
 import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
 
 /** Gives anybody who knows its hash a file that an item's page shows now. The address has no code, so it is of no use for guessing one. */
 @ApplicationScoped
@@ -23,9 +23,14 @@ public class PageFileService {
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
-        return databases.read(brand, session -> new PageFactQueries(session, packs.of(session).own()).of(ref, index).stream()
-                .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
-                .findFirst()
-                .map(fact -> ProductFiles.findAll(session, List.of(hash)).get(hash)));
+        return databases.read(
+                brand,
+                session -> new PageFactQueries(session, packs.of(session).own())
+                        .of(ref, index).stream()
+                                .filter(fact ->
+                                        fact.file().isPresent() && fact.value().equals(hash))
+                                .findFirst()
+                                .map(fact -> ProductFiles.findAll(session, List.of(hash))
+                                        .get(hash)));
     }
 }

@@ -1,10 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.pagefact.PageFactQueries;
 import com.jitrace.app.consumer.pagefact.PageFact;
-import com.jitrace.spi.packfile.FieldDefinition;
-import com.jitrace.spi.packfile.RuleDefinition;
-import com.jitrace.spi.packfile.Fact;
+import com.jitrace.app.consumer.pagefact.PageFactQueries;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackCalls;
@@ -29,6 +26,9 @@ import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.PhraseBook;
 import com.jitrace.app.text.Texts;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.RuleDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -78,7 +78,11 @@ public class AskingPacks {
         List<PackItem> items = databases
                 .read(
                         item.brand(),
-                        session -> contexts.of(session, query.withOwn(contexts.packs(session).own(), RuleDefinition.VERDICT), item.ref(), List.of(new Run.Span(item.index(), item.index()))))
+                        session -> contexts.of(
+                                session,
+                                query.withOwn(contexts.packs(session).own(), RuleDefinition.VERDICT),
+                                item.ref(),
+                                List.of(new Run.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
                 .map(one -> one.translatedBy(values -> phrases.of(item.brand(), values)))
@@ -88,8 +92,10 @@ public class AskingPacks {
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
         List<PageFact> facts = databases.read(
-                item.brand(), session -> new PageFactQueries(session, contexts.packs(session).own()).of(item.ref(), item.index()));
-        return new ProvableVerdict(verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
+                item.brand(),
+                session -> new PageFactQueries(session, contexts.packs(session).own()).of(item.ref(), item.index()));
+        return new ProvableVerdict(
+                verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
 
     /** @param wanted the consumer's languages, best first; a pack may have more than the page */
@@ -162,7 +168,8 @@ public class AskingPacks {
                 .filter(field -> field.target() != FieldDefinition.Target.STEP)
                 .toList();
         Predicate<String> isShown = name -> shown.stream()
-                .anyMatch(field -> packs.own().description().qualified(field.id()).equals(name));
+                .anyMatch(
+                        field -> packs.own().description().qualified(field.id()).equals(name));
         Map<String, String> values = new HashMap<>();
         if (!verdict.standing().lot().isEmpty()
                 && shown.stream().anyMatch(field -> field.target() == FieldDefinition.Target.LOT)) {
@@ -196,7 +203,8 @@ public class AskingPacks {
             databases
                     .read(brand, session -> Opening.read(session, documents))
                     .forEach(opening -> StepDocument.of(opening)
-.filter(document -> !packs.own().description().owns(document.step()) || PageFactQueries.showsStep(packs.own(), document.step()))
+                            .filter(document -> !packs.own().description().owns(document.step())
+                                    || PageFactQueries.showsStep(packs.own(), document.step()))
                             .ifPresent(document ->
                                     all.put(opening.commitment(), labels.ofStep(packs, document.step(), language))));
         }

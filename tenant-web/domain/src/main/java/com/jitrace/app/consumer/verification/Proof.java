@@ -20,7 +20,9 @@ public record Proof(StateProof state, Optional<OfItem> item, Optional<AdoptedSer
 
     /** For a copy that stays public for good: without the serial, and without what the brand may stop showing. */
     public Proof forSite() {
-        return new Proof(state, item.map(one -> new OfItem(one.id(), one.code(), one.more(), one.entries(), one.said(), OfFacts.NONE)));
+        return new Proof(
+                state,
+                item.map(one -> new OfItem(one.id(), one.code(), one.more(), one.entries(), one.said(), OfFacts.NONE)));
     }
 
     /**
@@ -33,7 +35,12 @@ public record Proof(StateProof state, Optional<OfItem> item, Optional<AdoptedSer
      * @param said contents of which the chain has only hashes
      */
     public record OfItem(
-            String id, CodeLookup.CodeOpening code, List<StateProof> more, List<EntryProof> entries, Said said, OfFacts facts) {
+            String id,
+            CodeLookup.CodeOpening code,
+            List<StateProof> more,
+            List<EntryProof> entries,
+            Said said,
+            OfFacts facts) {
         public OfItem {
             more = List.copyOf(more);
             entries = List.copyOf(entries);

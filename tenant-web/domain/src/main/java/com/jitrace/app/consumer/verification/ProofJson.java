@@ -62,7 +62,9 @@ final class ProofJson {
         array("more", item.more(), this::state);
         array("entries", item.entries(), this::entry);
         if (!item.facts().documents().isEmpty()) {
-            out.append(',').append(fieldsOf(CanonicalJson.EMPTY.with("documents", item.facts().documents())));
+            out.append(',')
+                    .append(fieldsOf(
+                            CanonicalJson.EMPTY.with("documents", item.facts().documents())));
             array("batches", item.facts().batches(), this::entry);
         }
         array("openings", item.said().openings(), opened -> {

@@ -1,10 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import com.jitrace.app.consumer.pagefact.PageFact;
-import java.util.stream.Collectors;
-import java.util.SortedSet;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -17,6 +13,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the proof of a verdict from the data of the brand's database and the paths of the chain. */
 @ApplicationScoped
@@ -56,7 +56,8 @@ public class Proving {
         }
         Verdict verdict = answer.verdict();
         if (verdict.item().isPresent() && answer.ground().isPresent()) {
-            return Optional.of(prove(verdict.item().get(), answer.ground().get(), verdict.packs().facts()));
+            return Optional.of(prove(
+                    verdict.item().get(), answer.ground().get(), verdict.packs().facts()));
         }
         return verdict.state() == State.UNKNOWN && !verdict.isGuessable()
                 ? Code.read(verdict.code()).map(code -> new Proof(chain.state("batch." + code.ref()), Optional.empty()))
@@ -64,14 +65,21 @@ public class Proving {
     }
 
     private Proof prove(IssuedItem item, ProofData ground, List<PageFact> facts) {
-        SortedSet<Long> notes = facts.stream().filter(PageFact::isAttached).map(PageFact::entry).collect(Collectors.toCollection(TreeSet::new));
-        List<SignedNote> signed = notes.stream().flatMap(note -> signedNote(note).stream()).toList();
+        SortedSet<Long> notes = facts.stream()
+                .filter(PageFact::isAttached)
+                .map(PageFact::entry)
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<SignedNote> signed =
+                notes.stream().flatMap(note -> signedNote(note).stream()).toList();
         List<EntryProof> entries = Stream.concat(
                         ground.leaves().stream().limit(ENTRIES_MAX).flatMap(leaf -> chain.proof(leaf).stream()),
                         signed.stream().map(SignedNote::note))
                 .toList();
         Proof.OfFacts ofFacts = new Proof.OfFacts(
-                facts.stream().flatMap(fact -> fact.documents().stream()).distinct().toList(),
+                facts.stream()
+                        .flatMap(fact -> fact.documents().stream())
+                        .distinct()
+                        .toList(),
                 signed.stream().map(SignedNote::batch).toList());
         String itemId = item.ref() + "/" + item.index();
         StateProof state = chain.state("item/" + itemId);
@@ -88,7 +96,9 @@ public class Proving {
     /** Both lead to one checkpoint, though a new one may be published in between. Empty while none covers the note. */
     private Optional<SignedNote> signedNote(long leaf) {
         return Stream.generate(() -> chain.proof(leaf)
-                        .flatMap(note -> chain.proof(leaf - 1 - CanonicalJson.parse(note.leaf()).whole("i"))
+                        .flatMap(note -> chain.proof(leaf
+                                        - 1
+                                        - CanonicalJson.parse(note.leaf()).whole("i"))
                                 .filter(batch -> batch.checkpoint().equals(note.checkpoint()))
                                 .map(batch -> new SignedNote(note, batch))))
                 .limit(ATTEMPTS_MAX)

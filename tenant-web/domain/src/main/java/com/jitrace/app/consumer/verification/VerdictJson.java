@@ -151,7 +151,9 @@ public final class VerdictJson {
                     .add("entry", fact.entry())
                     .add("label", fact.label(text))
                     .add("text", fact.text(text));
-            fact.file().ifPresent(file -> json.add("address", file.address()).add("mediaType", file.kind().mediaType()));
+            fact.file()
+                    .ifPresent(file -> json.add("address", file.address())
+                            .add("mediaType", file.kind().mediaType()));
             all.add(json);
         }
         return all;

@@ -28,7 +28,13 @@ public class RouteKinds {
     RouteKinds(InstalledConnectors connectors) {
         List<RoutePlace> in = List.of(RoutePlace.FOLDER, RoutePlace.SFTP, RoutePlace.HOOK);
         List<RoutePlace> out = List.of(RoutePlace.FOLDER, RoutePlace.SFTP);
-        addOwn("tables-in", Work.TABLES_IN, in, RouteField.choice("act", TableAct.allWritten()), ON_FAULT, RouteField.optional("ignore", Input.LINE));
+        addOwn(
+                "tables-in",
+                Work.TABLES_IN,
+                in,
+                RouteField.choice("act", TableAct.allWritten()),
+                ON_FAULT,
+                RouteField.optional("ignore", Input.LINE));
         addOwn(
                 "tables-out",
                 Work.TABLES_OUT,

@@ -1,20 +1,20 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.spi.packfile.FieldDefinition;
-import com.jitrace.spi.ValueType;
-import com.jitrace.app.text.Translated;
-import com.jitrace.spi.packfile.PackFileValidator;
-import java.util.Optional;
-import com.jitrace.spi.packfile.Operand;
-import java.util.Map;
-import com.jitrace.spi.packfile.LocalizedText;
-import java.util.Locale;
-import java.util.List;
-import java.util.HashMap;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.spi.packfile.FactType;
-import java.util.ArrayList;
+import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Unit;
+import com.jitrace.spi.ValueType;
+import com.jitrace.spi.packfile.FactType;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.Operand;
+import com.jitrace.spi.packfile.PackFileValidator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A field as a form or a program states it.
@@ -43,7 +43,11 @@ public record FieldInput(
 
     public FieldInput {
         unit = TypedNames.line(unit);
-        choices = choices.stream().map(TypedNames::line).filter(choice -> !choice.isEmpty()).distinct().toList();
+        choices = choices.stream()
+                .map(TypedNames::line)
+                .filter(choice -> !choice.isEmpty())
+                .distinct()
+                .toList();
     }
 
     FieldInput withId(String other) {
@@ -73,18 +77,23 @@ public record FieldInput(
 
     /** Keeps what only a file can state of a known field, such as its range and its help. */
     FieldDefinition definition(String fieldId, Optional<FieldDefinition> known) {
-        Map<String, LocalizedText> choiceLabels = new HashMap<>(known.map(FieldDefinition::choiceLabels).orElse(Map.of()));
+        Map<String, LocalizedText> choiceLabels =
+                new HashMap<>(known.map(FieldDefinition::choiceLabels).orElse(Map.of()));
         choiceLabels.keySet().retainAll(choices);
         return new FieldDefinition(
                 fieldId,
                 target,
-                known.filter(one -> one.factType() == type && type != FactType.CHOICE).map(FieldDefinition::type).orElseGet(this::valueType),
+                known.filter(one -> one.factType() == type && type != FactType.CHOICE)
+                        .map(FieldDefinition::type)
+                        .orElseGet(this::valueType),
                 type == FactType.PRESENCE,
                 TypedNames.text(label, known.map(FieldDefinition::label).orElse(LocalizedText.EMPTY)),
                 known.map(FieldDefinition::help).orElse(LocalizedText.EMPTY),
                 unit.isEmpty()
                         ? Optional.empty()
-                        : known.flatMap(FieldDefinition::unit).filter(one -> one.symbol().equals(unit)).or(() -> Optional.of(new Unit(FieldDefinition.ANY_UNIT, unit))),
+                        : known.flatMap(FieldDefinition::unit)
+                                .filter(one -> one.symbol().equals(unit))
+                                .or(() -> Optional.of(new Unit(FieldDefinition.ANY_UNIT, unit))),
                 choiceLabels,
                 required,
                 closed,

@@ -1,22 +1,22 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.spi.packfile.Operator;
-import com.jitrace.spi.packfile.FileKind;
-import com.jitrace.spi.packfile.FieldDefinition;
-import com.jitrace.spi.packfile.Facts;
-import com.jitrace.spi.packfile.Fact;
-import com.jitrace.app.text.Texts;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import com.jitrace.spi.packfile.PackFileValidator;
-import com.jitrace.spi.packfile.PackFileFault;
-import com.jitrace.spi.packfile.PackFile;
-import java.util.regex.Matcher;
-import java.util.Locale;
-import java.util.List;
-import java.util.function.Function;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.Texts;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.FileKind;
+import com.jitrace.spi.packfile.Operator;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.PackFileFault;
+import com.jitrace.spi.packfile.PackFileValidator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds and words what speaks against a brand's pack file. */
 final class PackFileFaults {
@@ -31,7 +31,8 @@ final class PackFileFaults {
             return List.of(FieldFault.of("", "fields.too-many", PackFileValidator.FIELDS_MAX));
         }
         List<FieldFault> retyped = file.allFields().stream()
-                .filter(field -> published.allFields().stream().anyMatch(known -> known.id().equals(field.id()) && !field.keepsMeaningOf(known)))
+                .filter(field -> published.allFields().stream()
+                        .anyMatch(known -> known.id().equals(field.id()) && !field.keepsMeaningOf(known)))
                 .map(field -> imported
                         ? FieldFault.of(field.id(), "own-rules.retyped", field.id())
                         : FieldFault.of("type", "fields.fixed"))
@@ -51,8 +52,14 @@ final class PackFileFaults {
         Facts facts = file.facts();
         return file.rules().stream()
                 .filter(rule -> rule.require().stream()
-                        .anyMatch(row -> row.operator() != Operator.EMPTY && isClosed(file, facts.find(row.fact()).orElseThrow())))
-                .map(rule -> FieldFault.worded("", "own-rules.needs-closed", texts -> texts.say("own-rules.needs-closed", rule.text().in(texts.language().locale()))))
+                        .anyMatch(row -> row.operator() != Operator.EMPTY
+                                && isClosed(file, facts.find(row.fact()).orElseThrow())))
+                .map(rule -> FieldFault.worded(
+                        "",
+                        "own-rules.needs-closed",
+                        texts -> texts.say(
+                                "own-rules.needs-closed",
+                                rule.text().in(texts.language().locale()))))
                 .toList();
     }
 
@@ -61,7 +68,9 @@ final class PackFileFaults {
             case FILE -> file.fileKind(fact.key()).filter(FileKind::closed).isPresent();
             case STEP, LAST ->
                 fact.field().filter(FieldDefinition::closed).isPresent()
-                        || file.step(fact.step()).filter(step -> step.closed() && !step.isOfPlatform()).isPresent();
+                        || file.step(fact.step())
+                                .filter(step -> step.closed() && !step.isOfPlatform())
+                                .isPresent();
             case PRODUCT, LOT, SETTING, ITEM -> false;
         };
     }
@@ -71,7 +80,8 @@ final class PackFileFaults {
     }
 
     private static FieldFault worded(PackFileFault fault, Function<Texts, String> place) {
-        String code = "own-rules.fault." + fault.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String code = "own-rules.fault."
+                + fault.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
         return FieldFault.worded(fault.place(), code, texts -> {
             String cause = texts.say(code, fault.arguments().toArray());
             return place.apply(texts).isEmpty() ? cause : texts.say("packs.labelled", place.apply(texts), cause);

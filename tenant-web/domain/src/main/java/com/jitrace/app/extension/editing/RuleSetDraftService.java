@@ -1,25 +1,25 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.table.TextEncoding;
-import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.spi.packfile.PackFileWriter;
-import com.jitrace.spi.packfile.PackFileReader;
-import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.app.extension.OwnRules;
-import java.util.Optional;
-import com.jitrace.app.table.ListOutcome;
-import java.util.List;
 import com.jitrace.app.extension.InstalledPacks;
-import jakarta.inject.Inject;
-import java.util.function.Function;
-import com.jitrace.app.table.FieldFault;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.TextEncoding;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.PackFileWriter;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Changes the signed-in brand's draft. Fields of products and lots need no draft, because they judge nothing. */
 @ApplicationScoped
@@ -47,12 +47,14 @@ public class RuleSetDraftService {
             Optional<PackFile> draft = ruleSets.lockDraft().file();
             PackFile published = published();
             PackFile edited = draft.orElse(published);
-            boolean known = edited.allFields().stream().anyMatch(field -> field.id().equals(input.id()));
+            boolean known =
+                    edited.allFields().stream().anyMatch(field -> field.id().equals(input.id()));
             PackFileEdits.Edited changed = PackFileEdits.field(edited, input);
             if (!input.step().isEmpty() || (known && published.field(input.id()).isEmpty())) {
                 return storeDraft(changed, published, false);
             }
-            PackFile applied = PackFileEdits.field(published, input.withId(changed.id())).file();
+            PackFile applied =
+                    PackFileEdits.field(published, input.withId(changed.id())).file();
             List<FieldFault> faults = Stream.of(changed.file(), applied)
                     .flatMap(file -> PackFileFaults.of(file, published, false).stream())
                     .distinct()
@@ -66,7 +68,8 @@ public class RuleSetDraftService {
                 ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), unitOfWork.now());
             }
             ruleSets.storeDraft(Optional.of(changed.file()).filter(file -> draft.isPresent() && !file.equals(applied)));
-            return new ListOutcome.Stored(List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
+            return new ListOutcome.Stored(
+                    List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
         });
     }
 
@@ -93,13 +96,17 @@ public class RuleSetDraftService {
 
     /** The installed packs that have a template. */
     public List<PackDescription> templates() {
-        return installed.all().stream().filter(pack -> installed.template(pack.id()).isPresent()).toList();
+        return installed.all().stream()
+                .filter(pack -> installed.template(pack.id()).isPresent())
+                .toList();
     }
 
     /** Adds the fields, steps and rules of an installed pack's template. Those with an id that the brand has stay as they are. */
     public ListOutcome copyTemplate(String pack) {
-        return installed.template(pack)
-                .map(template -> change(file -> new PackFileEdits.Edited(PackFileEdits.adding(file, template), ""), false))
+        return installed
+                .template(pack)
+                .map(template ->
+                        change(file -> new PackFileEdits.Edited(PackFileEdits.adding(file, template), ""), false))
                 .orElseGet(() -> ListOutcome.NotStored.of("pack", "own-rules.no-template", pack));
     }
 
@@ -113,7 +120,8 @@ public class RuleSetDraftService {
             return ListOutcome.NotStored.of("", "own-rules.not-unicode");
         }
         return switch (PackFileReader.read(text)) {
-            case PackFileReader.NotRead refused -> new ListOutcome.NotStored(List.of(PackFileFaults.ofImport(refused.fault())));
+            case PackFileReader.NotRead refused ->
+                new ListOutcome.NotStored(List.of(PackFileFaults.ofImport(refused.fault())));
             case PackFileReader.Read read -> change(file -> new PackFileEdits.Edited(read.file(), ""), true);
         };
     }

@@ -1,22 +1,20 @@
 package com.jitrace.app.extension.editing;
 
-import java.nio.charset.StandardCharsets;
 import com.jitrace.app.organisation.account.SignedIn;
-import org.hibernate.Session;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Outcome;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
 
 /** The notes that commit to versions (docs/spec/documents.md), in the outbox of the open database. */
 @ApplicationScoped
@@ -30,7 +28,8 @@ class RuleSetNoteRepository {
     private final ChainGateway chain;
 
     @Inject
-    RuleSetNoteRepository(Session session, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
+    RuleSetNoteRepository(
+            Session session, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
         this.session = session;
         this.rules = rules;
         this.commitments = commitments;
@@ -46,9 +45,14 @@ class RuleSetNoteRepository {
         String commitment = commitments.createCommitment(
                 session,
                 CanonicalJson.EMPTY
-                        .with("packFile", Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
+                        .with(
+                                "packFile",
+                                Hash.over(content.getBytes(StandardCharsets.UTF_8))
+                                        .hex())
                         .with("version", version));
-        return new Sent(commitment, outbox.add(session, who.organisation(), party, "rules", who, List.of(new Note(commitment))));
+        return new Sent(
+                commitment,
+                outbox.add(session, who.organisation(), party, "rules", who, List.of(new Note(commitment))));
     }
 
     boolean isRefused(long outboxId) {

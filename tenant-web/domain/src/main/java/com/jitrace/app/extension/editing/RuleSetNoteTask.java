@@ -1,15 +1,15 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.extension.PackCursor;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import jakarta.inject.Inject;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
 
 /** Puts a published version in force when its note is final. A refused one becomes the draft again, unless there is a newer draft. */
 @ApplicationScoped

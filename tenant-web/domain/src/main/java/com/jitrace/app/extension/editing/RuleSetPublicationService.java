@@ -1,23 +1,23 @@
 package com.jitrace.app.extension.editing;
 
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRequest;
+import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.spi.packfile.PackFile;
-import java.util.Optional;
 import com.jitrace.app.table.ListOutcome;
-import java.util.List;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.job.JobRequest;
-import com.jitrace.app.organisation.job.Job;
-import jakarta.inject.Inject;
 import com.jitrace.chain.entry.CanonicalJson;
-import java.util.ArrayList;
+import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Tries the signed-in brand's draft, and makes it the next version. */
 @ApplicationScoped
@@ -32,7 +32,12 @@ public class RuleSetPublicationService {
     private final RuleSetNoteRepository notes;
 
     @Inject
-    RuleSetPublicationService(UnitOfWork unitOfWork, RuleSetRepository ruleSets, Jobs jobs, RuleSetNoteRepository notes, Organisations organisations) {
+    RuleSetPublicationService(
+            UnitOfWork unitOfWork,
+            RuleSetRepository ruleSets,
+            Jobs jobs,
+            RuleSetNoteRepository notes,
+            Organisations organisations) {
         this.organisations = organisations;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
@@ -44,7 +49,9 @@ public class RuleSetPublicationService {
     public Optional<Job> startDryRun() {
         return unitOfWork.inOwnDatabase(session -> ruleSets.draft().content().isEmpty()
                 ? Optional.empty()
-                : Optional.of(jobs.start(session, new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
+                : Optional.of(jobs.start(
+                        session,
+                        new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
     }
 
     /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
@@ -59,7 +66,8 @@ public class RuleSetPublicationService {
                 return ListOutcome.NotStored.of("", "own-rules.pending");
             }
             PackFile draft = stored.file().orElseThrow();
-            PackFile inForce = ruleSets.inForce().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
+            PackFile inForce =
+                    ruleSets.inForce().map(RuleSetRepository.StoredFile::file).orElse(PackFile.EMPTY);
             int number = ruleSets.nextNumber();
             List<Long> submissions = new ArrayList<>();
             if (!needsNote(draft, inForce)) {
@@ -71,7 +79,14 @@ public class RuleSetPublicationService {
             } else {
                 RuleSetNoteRepository.Sent note = notes.send(who, party, number, stored.content());
                 ruleSets.add(
-                        new RuleSetVersion(number, RuleSetVersion.VersionState.PENDING, note.commitment(), note.outboxId(), 0, who.accountId(), unitOfWork.now()),
+                        new RuleSetVersion(
+                                number,
+                                RuleSetVersion.VersionState.PENDING,
+                                note.commitment(),
+                                note.outboxId(),
+                                0,
+                                who.accountId(),
+                                unitOfWork.now()),
                         stored.content());
                 submissions.add(note.outboxId());
             }
@@ -81,7 +96,9 @@ public class RuleSetPublicationService {
     }
 
     private static boolean needsNote(PackFile draft, PackFile inForce) {
-        return !draft.rules().equals(inForce.rules()) || !draft.steps().equals(inForce.steps()) || !draft.files().equals(inForce.files());
+        return !draft.rules().equals(inForce.rules())
+                || !draft.steps().equals(inForce.steps())
+                || !draft.files().equals(inForce.files());
     }
 
     /** Without rules there is nothing to try. */

@@ -1,16 +1,16 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.spi.packfile.PackFile;
-import java.util.Optional;
-import java.util.List;
-import jakarta.inject.Inject;
 import com.jitrace.app.extension.ruleset.DryRunResult;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.spi.packfile.PackFile;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads the signed-in brand's versions and its draft. */
 @ApplicationScoped
@@ -22,14 +22,20 @@ public class RuleSetService {
      * @param published the version in force, or a newer one that waits for the chain
      * @param versions the newest ones first
      */
-    public record Overview(PackFile published, Optional<PackFile> draft, Optional<DryRunResult> dryRun, List<RuleSetVersion> versions) {
+    public record Overview(
+            PackFile published,
+            Optional<PackFile> draft,
+            Optional<DryRunResult> dryRun,
+            List<RuleSetVersion> versions) {
         /** What the forms change. */
         public PackFile edited() {
             return draft.orElse(published);
         }
 
         public boolean needsDryRun() {
-            return dryRun.isEmpty() && draft.filter(file -> RuleSetPublicationService.needsDryRun(file, published)).isPresent();
+            return dryRun.isEmpty()
+                    && draft.filter(file -> RuleSetPublicationService.needsDryRun(file, published))
+                            .isPresent();
         }
     }
 

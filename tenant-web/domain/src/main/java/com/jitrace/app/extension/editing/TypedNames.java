@@ -1,12 +1,12 @@
 package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Map;
 import com.jitrace.spi.packfile.LocalizedText;
-import java.util.Locale;
 import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Makes the ids and texts of a pack file from what a person types. */
 final class TypedNames {
@@ -22,7 +22,8 @@ final class TypedNames {
     static LocalizedText text(Translated typed, LocalizedText known) {
         String english = line(typed.english());
         String chinese = line(typed.chinese());
-        Map<String, String> all = new HashMap<>(english.equals(known.in(Locale.ENGLISH)) ? known.byLanguage() : Map.of());
+        Map<String, String> all =
+                new HashMap<>(english.equals(known.in(Locale.ENGLISH)) ? known.byLanguage() : Map.of());
         all.keySet().removeIf(tag -> tag.isEmpty() || tag.equals("en") || tag.startsWith("zh"));
         if (english.isEmpty() || chinese.isEmpty() || english.equals(chinese)) {
             all.put("", english.isEmpty() ? chinese : english);

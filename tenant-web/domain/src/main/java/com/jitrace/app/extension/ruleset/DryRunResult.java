@@ -1,14 +1,14 @@
 package com.jitrace.app.extension.ruleset;
 
-import com.jitrace.spi.packfile.RuleDefinition;
-import com.jitrace.spi.Finding;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.List;
-import com.jitrace.chain.entry.Json;
-import java.util.function.Function;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import com.jitrace.spi.Finding;
+import com.jitrace.spi.packfile.RuleDefinition;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What a draft would have done with the brand's recent steps, and what it would do with its stock.
@@ -45,16 +45,22 @@ public record DryRunResult(long steps, boolean complete, List<RuleResult> rules)
         return CanonicalJson.EMPTY
                 .with("steps", steps)
                 .with("complete", complete ? 1 : 0)
-                .with("rules", new Json.Array(rules.stream()
-                        .<Json>map(one -> CanonicalJson.EMPTY
-                                .with("rule", one.rule())
-                                .with("steps", one.steps())
-                                .with("stepsNow", one.stepsNow())
-                                .with("stock", one.stock())
-                                .with("examples", new Json.Array(one.examples().stream()
-                                        .<Json>map(example -> CanonicalJson.EMPTY.with("goods", example.goods()).with("step", example.step()))
-                                        .toList())))
-                        .toList()))
+                .with(
+                        "rules",
+                        new Json.Array(rules.stream()
+                                .<Json>map(one -> CanonicalJson.EMPTY
+                                        .with("rule", one.rule())
+                                        .with("steps", one.steps())
+                                        .with("stepsNow", one.stepsNow())
+                                        .with("stock", one.stock())
+                                        .with(
+                                                "examples",
+                                                new Json.Array(one.examples().stream()
+                                                        .<Json>map(example -> CanonicalJson.EMPTY
+                                                                .with("goods", example.goods())
+                                                                .with("step", example.step()))
+                                                        .toList())))
+                                .toList()))
                 .toString();
     }
 
@@ -73,7 +79,9 @@ public record DryRunResult(long steps, boolean complete, List<RuleResult> rules)
                                 one.whole("steps"),
                                 one.whole("stepsNow"),
                                 one.whole("stock"),
-                                objects(one, "examples").map(example -> new FiredExample(example.text("goods"), example.text("step"))).toList()))
+                                objects(one, "examples")
+                                        .map(example -> new FiredExample(example.text("goods"), example.text("step")))
+                                        .toList()))
                         .toList()));
     }
 

@@ -1,17 +1,17 @@
 package com.jitrace.app.extension.ruleset;
 
-import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
-import com.jitrace.spi.packfile.PackFileWriter;
-import com.jitrace.spi.packfile.PackFileReader;
-import com.jitrace.spi.packfile.PackFile;
-import java.util.Optional;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.PackFileWriter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
 
 /** The draft and the versions of the pack file in the open database. */
 @ApplicationScoped
@@ -19,7 +19,8 @@ public class RuleSetRepository {
     public static final List<String> EXPORTED_TABLES = List.of("rule_set");
     public static final String TABLE = "rule_set";
 
-    private static final String VERSION = "SELECT number, state, commitment, outbox_id, leaf_index, author, changed_at FROM rule_set";
+    private static final String VERSION =
+            "SELECT number, state, commitment, outbox_id, leaf_index, author, changed_at FROM rule_set";
 
     public record StoredFile(int number, long leafIndex, String content) {
         public PackFile file() {
@@ -60,35 +61,49 @@ public class RuleSetRepository {
     }
 
     private Optional<StoredFile> file(Sql condition) {
-        return Sql.of("SELECT number, leaf_index, content FROM rule_set WHERE ? ORDER BY number DESC LIMIT 1", condition)
-                .list(session, StoredFile.class).stream().findFirst();
+        return Sql.of(
+                        "SELECT number, leaf_index, content FROM rule_set WHERE ? ORDER BY number DESC LIMIT 1",
+                        condition)
+                .list(session, StoredFile.class)
+                .stream()
+                .findFirst();
     }
 
     /** Newest first. */
     public List<RuleSetVersion> versions(int rowsMax) {
-        return Sql.of(VERSION + " WHERE number > 0 ORDER BY number DESC LIMIT ?", rowsMax).list(session, RuleSetVersion.class);
+        return Sql.of(VERSION + " WHERE number > 0 ORDER BY number DESC LIMIT ?", rowsMax)
+                .list(session, RuleSetVersion.class);
     }
 
     public Optional<RuleSetVersion> pending() {
-        return Sql.of(VERSION + " WHERE state = 'PENDING'").list(session, RuleSetVersion.class).stream().findFirst();
+        return Sql.of(VERSION + " WHERE state = 'PENDING'").list(session, RuleSetVersion.class).stream()
+                .findFirst();
     }
 
     public StoredDraft draft() {
-        return Sql.of("SELECT content, dry_run FROM rule_set WHERE number = 0").list(session, StoredDraft.class).getFirst();
+        return Sql.of("SELECT content, dry_run FROM rule_set WHERE number = 0")
+                .list(session, StoredDraft.class)
+                .getFirst();
     }
 
     /** Call it first in each transaction that changes a row, so that its later queries see the changes before it. */
     public StoredDraft lockDraft() {
-        return Sql.of("SELECT content, dry_run FROM rule_set WHERE number = 0 FOR UPDATE").list(session, StoredDraft.class).getFirst();
+        return Sql.of("SELECT content, dry_run FROM rule_set WHERE number = 0 FOR UPDATE")
+                .list(session, StoredDraft.class)
+                .getFirst();
     }
 
     /** Also drops the result of its dry run. */
     public void storeDraft(Optional<PackFile> file) {
-        Sql.of("UPDATE rule_set SET content = ?, dry_run = '' WHERE number = 0", file.map(PackFileWriter::write).orElse("")).execute(session);
+        Sql.of(
+                        "UPDATE rule_set SET content = ?, dry_run = '' WHERE number = 0",
+                        file.map(PackFileWriter::write).orElse(""))
+                .execute(session);
     }
 
     public void storeDryRun(DryRunResult result) {
-        Sql.of("UPDATE rule_set SET dry_run = ? WHERE number = 0", result.json()).execute(session);
+        Sql.of("UPDATE rule_set SET dry_run = ? WHERE number = 0", result.json())
+                .execute(session);
     }
 
     public int nextNumber() {
@@ -98,18 +113,30 @@ public class RuleSetRepository {
     public void add(RuleSetVersion version, String content) {
         Sql.of(
                         "INSERT INTO rule_set (number, state, content, dry_run, commitment, outbox_id, leaf_index, author, changed_at) VALUES (?)",
-                        List.of(version.number(), version.state().name(), content, "", version.commitment(), version.outboxId(), version.leafIndex(), version.author(), version.changedAt()))
+                        List.of(
+                                version.number(),
+                                version.state().name(),
+                                content,
+                                "",
+                                version.commitment(),
+                                version.outboxId(),
+                                version.leafIndex(),
+                                version.author(),
+                                version.changedAt()))
                 .execute(session);
     }
 
     /** For a version with the rules of the one in force. */
     public void addWithoutNote(PackFile file, String author, long now) {
         long leafIndex = inForce().map(StoredFile::leafIndex).orElse(0L);
-        add(new RuleSetVersion(nextNumber(), RuleSetVersion.VersionState.APPLIED, "", 0, leafIndex, author, now), PackFileWriter.write(file));
+        add(
+                new RuleSetVersion(nextNumber(), RuleSetVersion.VersionState.APPLIED, "", 0, leafIndex, author, now),
+                PackFileWriter.write(file));
     }
 
     public void settle(int number, RuleSetVersion.VersionState state, long leafIndex) {
-        Sql.of("UPDATE rule_set SET state = ?, leaf_index = ? WHERE number = ?", state.name(), leafIndex, number).execute(session);
+        Sql.of("UPDATE rule_set SET state = ?, leaf_index = ? WHERE number = ?", state.name(), leafIndex, number)
+                .execute(session);
     }
 
     @Produces

@@ -1,6 +1,5 @@
 package com.jitrace.app.extension.ruleset;
 
-
 /**
  * A published version of the brand's pack file, without its content.
  *
@@ -9,7 +8,13 @@ package com.jitrace.app.extension.ruleset;
  * @param author an account, or "" for the fields that an upgrade has taken over
  */
 public record RuleSetVersion(
-        int number, VersionState state, String commitment, long outboxId, long leafIndex, String author, long changedAt) {
+        int number,
+        VersionState state,
+        String commitment,
+        long outboxId,
+        long leafIndex,
+        String author,
+        long changedAt) {
     public enum VersionState {
         /** Its note is not final yet. */
         PENDING,

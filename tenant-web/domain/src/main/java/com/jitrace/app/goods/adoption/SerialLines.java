@@ -1,23 +1,23 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.table.ValueKind;
-import java.util.function.UnaryOperator;
-import com.jitrace.app.table.Table;
-import java.util.Optional;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import com.jitrace.app.table.IdentifierDoubts;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.IdentifierCells;
+import com.jitrace.app.table.IdentifierDoubts;
 import com.jitrace.app.table.ReportRows;
+import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TextEncoding;
+import com.jitrace.app.table.ValueKind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Reads a text with one serial in each line, without holding it. Refusals are thrown as {@link NotAdopted}. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;

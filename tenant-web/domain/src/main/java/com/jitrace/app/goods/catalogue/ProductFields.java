@@ -48,9 +48,7 @@ public class ProductFields {
     public List<FieldSet> offered() {
         BrandPacks own = own();
         return own.productFields().stream()
-                .filter(set -> set.pack().isOwn()
-                        || own.choice(set.pack().id()).isPresent()
-                        || isUsed(set.pack()))
+                .filter(set -> set.pack().isOwn() || own.choice(set.pack().id()).isPresent() || isUsed(set.pack()))
                 .toList();
     }
 

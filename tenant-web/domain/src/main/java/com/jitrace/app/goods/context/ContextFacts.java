@@ -1,10 +1,6 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.spi.packfile.Fact;
-import java.util.Set;
-import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -15,10 +11,14 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and caches what the contexts of many items have in common. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.OwnRules;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * What contexts are made for.
@@ -12,7 +12,13 @@ import java.time.Instant;
  * @param own the version of the brand's own rules that is asked beside its packs
  */
 public record ContextQuery(
-        Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot, Optional<OwnRules> own) {
+        Purpose purpose,
+        String brandParty,
+        String brandName,
+        Instant now,
+        String region,
+        String releaseLot,
+        Optional<OwnRules> own) {
     public enum Purpose {
         /** With the product's present data, so that the brand can mend what stops a step. */
         RULES,
@@ -22,7 +28,8 @@ public record ContextQuery(
         REPORT
     }
 
-    public ContextQuery(Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot) {
+    public ContextQuery(
+            Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot) {
         this(purpose, brandParty, brandName, now, region, releaseLot, Optional.empty());
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.context;
 
-import java.util.Set;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.packfile.PackFile;
+import java.util.Set;
 
 /** Tells rules which kinds of files the brand holds for items, in its open database. */
 public interface FileFacts {

@@ -1,14 +1,9 @@
 package com.jitrace.app.goods.context;
 
-import java.util.Objects;
-import java.util.function.Function;
-import com.jitrace.app.text.PhraseBook;
-import com.jitrace.spi.packfile.Fact;
-import com.jitrace.spi.Circumstances;
-import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPack;
 import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackItem;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.geo.TimeZones;
@@ -25,7 +20,10 @@ import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.app.sync.readmodel.SharedJourneys.SharedJourney;
 import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.text.PhraseBook;
+import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -37,8 +35,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -92,7 +92,8 @@ public class ItemContexts {
     }
 
     /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
-    public Map<ItemEvent.Id, List<ItemGroup>> after(Session session, Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
+    public Map<ItemEvent.Id, List<ItemGroup>> after(
+            Session session, Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
         Map<ItemEvent.Id, List<ItemGroup>> groups = new HashMap<>();
         Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
         Map<String, List<ItemEvent>> single = new HashMap<>();
@@ -100,18 +101,24 @@ public class ItemContexts {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(session, queries.apply(step), step));
             } else {
-                batch(session, queries.apply(step), step.ref(), new Run.Span(step.first(), step.last())).ifPresent(batch -> {
-                    batches.put(step.id(), batch);
-                    single.computeIfAbsent(step.ref(), ref -> new ArrayList<>()).add(step);
-                });
+                batch(session, queries.apply(step), step.ref(), new Run.Span(step.first(), step.last()))
+                        .ifPresent(batch -> {
+                            batches.put(step.id(), batch);
+                            single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
+                                    .add(step);
+                        });
             }
         }
         for (List<ItemEvent> some : single.values()) {
             Map<ItemEvent.Id, List<SharedJourney>> journeys = new SharedJourneys(session).upTo(some, Set.of());
-            PastSteps past = pastSteps(session, queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
+            PastSteps past = pastSteps(
+                    session,
+                    queries.apply(some.getFirst()),
+                    journeys.values().stream().flatMap(List::stream));
             some.forEach(step -> groups.put(
                     step.id(),
-                    Objects.requireNonNull(batches.get(step.id())).groups(leftBy(step, journeys.getOrDefault(step.id(), List.of())), past)));
+                    Objects.requireNonNull(batches.get(step.id()))
+                            .groups(leftBy(step, journeys.getOrDefault(step.id(), List.of())), past)));
         }
         return groups;
     }
@@ -122,13 +129,21 @@ public class ItemContexts {
                         new Run(
                                 journey.run().first(),
                                 journey.run().last(),
-                                step.prior().withStatus(statusAfter(step)).withLot(journey.run().state().lot())),
+                                step.prior()
+                                        .withStatus(statusAfter(step))
+                                        .withLot(journey.run().state().lot())),
                         journey.events()))
                 .toList();
     }
 
     private PastSteps pastSteps(Session session, ContextQuery query, Stream<SharedJourney> journeys) {
-        return new PastSteps(session, query, journeys.flatMap(journey -> journey.events().stream()).distinct().toList(), partners);
+        return new PastSteps(
+                session,
+                query,
+                journeys.flatMap(journey -> journey.events().stream())
+                        .distinct()
+                        .toList(),
+                partners);
     }
 
     /** A product without any item. */
@@ -238,7 +253,7 @@ public class ItemContexts {
         /** Where items with the same journey differ. */
         Set<Integer> cuts() {
             return Stream.of(
-files.cuts().stream(),
+                            files.cuts().stream(),
                             ownPassports.values().stream()
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
@@ -247,7 +262,7 @@ files.cuts().stream(),
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
                                     .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
-.flatMap(indices -> indices)
+                    .flatMap(indices -> indices)
                     .collect(Collectors.toSet());
         }
 
@@ -259,7 +274,11 @@ files.cuts().stream(),
             List<ItemGroup> groups = new ArrayList<>();
             for (SharedJourney journey : journeys) {
                 List<PackItem> items = enabled.stream()
-                        .map(pack -> new PackItem(pack, context(pack, journey, steps), circumstances(pack, journey.run()), PhraseBook.EMPTY))
+                        .map(pack -> new PackItem(
+                                pack,
+                                context(pack, journey, steps),
+                                circumstances(pack, journey.run()),
+                                PhraseBook.EMPTY))
                         .toList();
                 Run run = journey.run();
                 if (!groups.isEmpty()
@@ -280,7 +299,11 @@ files.cuts().stream(),
                     : new Circumstances(
                             Circumstances.Checkpoint.NONE,
                             Set.of(),
-                            files.kinds(run.first(), storedLot(run.state()).map(ProductionLot::id).orElse("")));
+                            files.kinds(
+                                    run.first(),
+                                    storedLot(run.state())
+                                            .map(ProductionLot::id)
+                                            .orElse("")));
         }
 
         private Optional<ProductionLot> storedLot(ItemState state) {

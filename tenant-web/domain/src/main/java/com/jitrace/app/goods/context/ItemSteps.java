@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.context;
 
-import java.util.stream.Stream;
+import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.ProcessStep;
 import java.util.List;
-import com.jitrace.spi.ItemContext;
+import java.util.stream.Stream;
 
 /** Changes the history in a context. */
 public final class ItemSteps {
@@ -11,7 +11,10 @@ public final class ItemSteps {
 
     /** The item with these further steps. */
     public static ItemContext followedBy(ItemContext item, List<ProcessStep> later) {
-        return with(item, item.status(), Stream.concat(item.steps().stream(), later.stream()).toList());
+        return with(
+                item,
+                item.status(),
+                Stream.concat(item.steps().stream(), later.stream()).toList());
     }
 
     /** The item as it was before its newest step. */
@@ -20,6 +23,15 @@ public final class ItemSteps {
     }
 
     private static ItemContext with(ItemContext item, ItemContext.Status status, List<ProcessStep> steps) {
-        return new ItemContext(item.product(), item.lot(), status, item.flags(), steps, item.passport(), item.settings(), item.now(), item.today());
+        return new ItemContext(
+                item.product(),
+                item.lot(),
+                status,
+                item.flags(),
+                steps,
+                item.passport(),
+                item.settings(),
+                item.now(),
+                item.today());
     }
 }

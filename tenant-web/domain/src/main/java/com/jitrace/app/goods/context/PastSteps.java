@@ -6,7 +6,6 @@ import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.BusinessStep;
-import com.jitrace.spi.ItemContext;
 import com.jitrace.spi.ProcessStep;
 import java.time.Instant;
 import java.util.HashMap;

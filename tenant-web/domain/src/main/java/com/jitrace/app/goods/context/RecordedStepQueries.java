@@ -1,19 +1,19 @@
 package com.jitrace.app.goods.context;
 
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.spi.packfile.StepDefinition;
-import com.jitrace.app.sync.readmodel.SharedJourneys;
-import java.util.Set;
-import org.hibernate.Session;
-import com.jitrace.app.sync.document.SealedStep;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.app.sync.readmodel.ItemEvent;
-import java.util.stream.Collectors;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.SealedStep;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.SharedJourneys;
+import com.jitrace.spi.packfile.StepDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** The certified steps of one item with their values, in a session of its brand's database. */
 public final class RecordedStepQueries {
@@ -26,9 +26,18 @@ public final class RecordedStepQueries {
     private final Map<String, Opening> openings;
 
     public RecordedStepQueries(Session session, String ref, int index) {
-        this.journey = new SharedJourneys(session).of(ref, List.of(new Run.Span(index, index)), Set.of()).getFirst();
-        this.openings = Opening.read(session, journey.events().stream().map(ItemEvent::doc).filter(doc -> !doc.isEmpty()).toList()).stream()
-                .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+        this.journey = new SharedJourneys(session)
+                .of(ref, List.of(new Run.Span(index, index)), Set.of())
+                .getFirst();
+        this.openings =
+                Opening.read(
+                                session,
+                                journey.events().stream()
+                                        .map(ItemEvent::doc)
+                                        .filter(doc -> !doc.isEmpty())
+                                        .toList())
+                        .stream()
+                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
     }
 
     /** The id of the item's lot, or "". */

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.table.Header;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -17,6 +16,7 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;

@@ -48,7 +48,8 @@ public class ImportingMovements {
 
     /** @param ignored the headers of columns to leave out */
     public ImportOutcome read(String act, byte[] bytes, ZoneId zone, List<String> ignored) {
-        return read(MovementImporter.options(act, zone), bytes, new NamedChoices(List.of(), ignored, List.of(), List.of()));
+        return read(
+                MovementImporter.options(act, zone), bytes, new NamedChoices(List.of(), ignored, List.of(), List.of()));
     }
 
     public ImportOutcome read(ImportOptions options, byte[] bytes, NamedChoices choices) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Run;
@@ -41,7 +41,8 @@ record ItemLotQueries(UnitOfWork unitOfWork, Lots lots) {
     List<String> labelsOf(OrganisationId brand, String product) {
         return unitOfWork.readDatabaseOf(
                 brand,
-                session ->
-                        lots.of(session, product).stream().map(ProductionLot::label).toList());
+                session -> lots.of(session, product).stream()
+                        .map(ProductionLot::label)
+                        .toList());
     }
 }

@@ -1,12 +1,11 @@
 package com.jitrace.app.goods.fileimport;
 
-import java.util.function.Predicate;
-import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.selection.SelectedItems;
+import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowMark;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -157,7 +157,8 @@ final class MovementColumns {
                                 .allMatch(column -> Header.ranksLast(table.name(column))
                                         && table.cells(column).noneMatch(MovementColumns::namesGoods))
                         && columns(table, Header.CASE.or(Header.PALLET)).stream()
-                                .anyMatch(column -> ColumnSample.of(table, column).tellsRowsApart()));
+                                .anyMatch(
+                                        column -> ColumnSample.of(table, column).tellsRowsApart()));
     }
 
     private static List<Integer> columns(Table table, Predicate<String> header) {

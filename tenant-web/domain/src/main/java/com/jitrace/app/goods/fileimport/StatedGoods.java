@@ -1,10 +1,5 @@
 package com.jitrace.app.goods.fileimport;
 
-import java.util.Set;
-import com.jitrace.app.text.Sentence;
-import java.util.Locale;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
@@ -19,11 +14,16 @@ import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
+import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Compares the GTIN and the lot that a row states with the item of its code. */
 public final class StatedGoods {

@@ -1,18 +1,18 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.extension.PackField;
-import java.util.HashMap;
-import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.app.text.Translated;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +76,9 @@ final class ValueColumns {
                 .toList();
         return fields.isEmpty() || !archive.wasSent()
                 ? steps
-                : steps.stream().map(step -> withFiles(step, fields, check, archive)).toList();
+                : steps.stream()
+                        .map(step -> withFiles(step, fields, check, archive))
+                        .toList();
     }
 
     private static Step withFiles(Step step, List<String> fields, FileCheck check, FileArchive archive) {
@@ -85,7 +87,8 @@ final class ValueColumns {
             if (values.containsKey(field)) {
                 switch (archive.find(values.get(field))) {
                     case FileArchive.Found file -> values.put(field, file.hash());
-                    case FileArchive.Missing missing -> check.fault(new FieldFault(step.row(), field, missing.why()).withCode("FILE_MISSING"));
+                    case FileArchive.Missing missing ->
+                        check.fault(new FieldFault(step.row(), field, missing.why()).withCode("FILE_MISSING"));
                 }
             }
         }

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.Optional;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A file of an uploaded ZIP file.
@@ -36,8 +36,10 @@ public record ArchiveEntry(String path, String hash, String reason, long megabyt
     /** The most likely reading of its path. */
     public String name() {
         return decoded(StandardCharsets.UTF_8)
-                .or(() -> decoded(CHINESE).filter(any -> CHINESE_BYTES.matcher(path).matches()))
-                .or(() -> decoded(WESTERN).filter(any -> WESTERN_BYTES.matcher(path).find()))
+                .or(() -> decoded(CHINESE)
+                        .filter(any -> CHINESE_BYTES.matcher(path).matches()))
+                .or(() -> decoded(WESTERN)
+                        .filter(any -> WESTERN_BYTES.matcher(path).find()))
                 .orElse(path);
     }
 

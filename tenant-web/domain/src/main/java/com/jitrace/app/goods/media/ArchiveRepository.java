@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.hibernate.Session;
 
 /** The names in uploaded ZIP files, in the caller's transaction. */
 record ArchiveRepository(Session session) {
@@ -14,14 +14,17 @@ record ArchiveRepository(Session session) {
                 IntStream.range(0, entries.size())
                         .mapToObj(number -> {
                             ArchiveEntry entry = entries.get(number);
-                            return List.<Object>of(id, number, entry.path(), entry.hash(), entry.reason(), entry.megabytesMax(), now);
+                            return List.<Object>of(
+                                    id, number, entry.path(), entry.hash(), entry.reason(), entry.megabytesMax(), now);
                         })
                         .toList(),
                 "");
     }
 
     List<ArchiveEntry> entries(String id) {
-        return Sql.of("SELECT path, hash, reason, megabytes_max FROM archive_entry WHERE archive_id = ? ORDER BY number", Sql.ascii(id))
+        return Sql.of(
+                        "SELECT path, hash, reason, megabytes_max FROM archive_entry WHERE archive_id = ? ORDER BY number",
+                        Sql.ascii(id))
                 .list(session, ArchiveEntry.class);
     }
 }

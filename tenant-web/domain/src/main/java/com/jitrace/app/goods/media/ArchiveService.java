@@ -1,32 +1,32 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Set;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.limit.Busy;
-import java.util.concurrent.ConcurrentHashMap;
+import com.jitrace.app.limit.Slots;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
-import java.nio.charset.StandardCharsets;
 import com.jitrace.app.text.Sentence;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.util.List;
-import java.io.InputStream;
-import jakarta.inject.Inject;
-import java.io.IOException;
-import java.util.ArrayList;
 import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
-import java.io.ByteArrayInputStream;
-import jakarta.enterprise.inject.Produces;
-import com.jitrace.app.goods.media.kind.Kind;
-import com.jitrace.app.organisation.account.Role;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /** Stores the documents and pictures of an uploaded ZIP file. A file that is refused stops only the rows that name it. */
 @ApplicationScoped
@@ -93,7 +93,8 @@ public class ArchiveService {
                     .toList();
             if (files.isEmpty()) {
                 return new Refused(Sentence.of("archive.empty"));
-            } else if (files.size() > FILES_MAX || files.stream().mapToDouble(ZipEntry::getSize).sum() > UNPACKED_BYTES_MAX) {
+            } else if (files.size() > FILES_MAX
+                    || files.stream().mapToDouble(ZipEntry::getSize).sum() > UNPACKED_BYTES_MAX) {
                 return tooLarge();
             } else if (pixels(zip, files) > MEGAPIXELS_MAX * 1_000_000) {
                 return new Refused(Sentence.of("archive.too-many-pixels", MEGAPIXELS_MAX));
@@ -146,6 +147,11 @@ public class ArchiveService {
     /** The names end before their files can, which stay a day longer if nothing refers to them. */
     @Produces
     static Term term() {
-        return new Term("archive_entry", List.of("archive_id", "number"), "created_at", "TRUE", FileStore.UNNAMED_MAX.minusDays(1));
+        return new Term(
+                "archive_entry",
+                List.of("archive_id", "number"),
+                "created_at",
+                "TRUE",
+                FileStore.UNNAMED_MAX.minusDays(1));
     }
 }

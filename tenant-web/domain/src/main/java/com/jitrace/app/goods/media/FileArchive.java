@@ -1,17 +1,17 @@
 package com.jitrace.app.goods.media;
 
-import java.util.function.Predicate;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.text.Translated;
-import java.util.Set;
 import com.jitrace.app.text.Sentence;
-import java.text.Normalizer;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.HashMap;
+import com.jitrace.app.text.Translated;
 import com.jitrace.chain.merkle.Hash;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** An uploaded ZIP file, whose files the cells of a sheet name. */
@@ -49,7 +49,9 @@ public final class FileArchive {
     public static FileArchive of(UnitOfWork unitOfWork, String id) {
         return new FileArchive(
                 !id.isEmpty(),
-                id.isEmpty() ? List.of() : unitOfWork.inOwnDatabase(session -> new ArchiveRepository(session).entries(id)));
+                id.isEmpty()
+                        ? List.of()
+                        : unitOfWork.inOwnDatabase(session -> new ArchiveRepository(session).entries(id)));
     }
 
     private static void add(Map<String, Set<ArchiveEntry>> index, String key, ArchiveEntry entry) {
@@ -58,7 +60,10 @@ public final class FileArchive {
 
     /** macOS takes accents apart, and Windows ignores capitals. */
     private static String folded(String path) {
-        return Normalizer.normalize(path, Normalizer.Form.NFKC).replace('\\', '/').strip().toLowerCase(Locale.ROOT);
+        return Normalizer.normalize(path, Normalizer.Form.NFKC)
+                .replace('\\', '/')
+                .strip()
+                .toLowerCase(Locale.ROOT);
     }
 
     public static String withoutFolders(String path) {
@@ -81,24 +86,30 @@ public final class FileArchive {
         }
         ArchiveEntry entry = entries.iterator().next();
         return entry.refusal()
-                .<Lookup>map(why -> new Missing(Sentence.ofPack(Translated.by(language -> cell + ": " + why.in(language))), "archive.refused"))
+                .<Lookup>map(why -> new Missing(
+                        Sentence.ofPack(Translated.by(language -> cell + ": " + why.in(language))), "archive.refused"))
                 .orElseGet(() -> new Found(entry.hash(), withoutFolders(cell.strip())));
     }
 
     /** A sheet may have more folders than the ZIP file, or fewer, but no others: each heat may have its own "cert.pdf". */
     private Set<ArchiveEntry> candidates(String path) {
-        Set<ArchiveEntry> named = byName.getOrDefault(withoutFolders(path), byStem.getOrDefault(withoutFolders(path), Set.of()));
+        Set<ArchiveEntry> named =
+                byName.getOrDefault(withoutFolders(path), byStem.getOrDefault(withoutFolders(path), Set.of()));
         String wanted = folders(path);
         if (wanted.isEmpty()) {
             return named;
         }
-        Set<ArchiveEntry> inFolder = withFolders(named, own -> !own.isEmpty() && (own.endsWith(wanted) || wanted.endsWith(own)));
+        Set<ArchiveEntry> inFolder =
+                withFolders(named, own -> !own.isEmpty() && (own.endsWith(wanted) || wanted.endsWith(own)));
         return inFolder.isEmpty() ? withFolders(named, String::isEmpty) : inFolder;
     }
 
     private static Set<ArchiveEntry> withFolders(Set<ArchiveEntry> entries, Predicate<String> fitting) {
         return entries.stream()
-                .filter(entry -> entry.readings().map(FileArchive::folded).map(FileArchive::folders).anyMatch(fitting))
+                .filter(entry -> entry.readings()
+                        .map(FileArchive::folded)
+                        .map(FileArchive::folders)
+                        .anyMatch(fitting))
                 .collect(Collectors.toSet());
     }
 

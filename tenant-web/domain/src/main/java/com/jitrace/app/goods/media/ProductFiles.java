@@ -1,18 +1,18 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.Kind;
-import java.util.Objects;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the uploaded documents and videos of an organisation. */
@@ -34,7 +34,9 @@ public class ProductFiles {
     public List<MediaFile> all(OrganisationId organisation) {
         return databases.of(
                 organisation,
-                session -> session.createQuery("from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash", MediaFile.class)
+                session -> session.createQuery(
+                                "from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash",
+                                MediaFile.class)
                         .setParameter("picture", Kind.JPEG.mediaType())
                         .setMaxResults(LISTED_MAX)
                         .list());
@@ -60,7 +62,11 @@ public class ProductFiles {
 
     /** Those of these files that the session's database has, by their hashes. */
     public static Map<String, MediaFile> findAll(Session session, Collection<String> hashes) {
-        return session.findMultiple(MediaFile.class, hashes.stream().filter(Hash::isHex).distinct().toList()).stream()
+        return session
+                .findMultiple(
+                        MediaFile.class,
+                        hashes.stream().filter(Hash::isHex).distinct().toList())
+                .stream()
                 .filter(Objects::nonNull)
                 .collect(Collectors.toMap(MediaFile::hash, file -> file));
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.goods.media;
 
-import java.util.List;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 
 /** Copies a document of parts from one organisation's database to another's. It can be repeated, and an incomplete copy is never visible. */

@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.media;
 
-import java.util.Optional;
-import java.io.ByteArrayInputStream;
 import com.jitrace.app.goods.media.kind.Examination;
 import com.jitrace.app.goods.media.kind.Fault;
 import com.jitrace.app.goods.media.kind.Kind;
@@ -13,11 +11,13 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Clock;
+import java.util.Optional;
 
 /** Checks uploaded documents and videos of products and parts completely, and stores them under their SHA-256 in the organisation's own database. */
 @ApplicationScoped
@@ -93,9 +93,9 @@ public class TakingFiles {
                 return tooLarge(Kind.PDF);
             }
             return switch (Examination.of(spooled.file())) {
-                case Examination.Whole(Kind kind) ->
-                    kind.isVideo() ? new NotTaken(VIDEO, 0) : keep(who, spooled, kind);
-                case Examination.Faulty faulty -> faulty.kind().isEmpty() ? keepPicture(who, spooled) : notTaken(faulty);
+                case Examination.Whole(Kind kind) -> kind.isVideo() ? new NotTaken(VIDEO, 0) : keep(who, spooled, kind);
+                case Examination.Faulty faulty ->
+                    faulty.kind().isEmpty() ? keepPicture(who, spooled) : notTaken(faulty);
             };
         }
     }
@@ -109,7 +109,8 @@ public class TakingFiles {
             if (picture.isEmpty()) {
                 return new NotTaken(NO_DOCUMENT, 0);
             }
-            try (UploadFile redrawn = UploadFile.of(new ByteArrayInputStream(picture.get().jpeg()), Kind.BYTES_MAX)) {
+            try (UploadFile redrawn =
+                    UploadFile.of(new ByteArrayInputStream(picture.get().jpeg()), Kind.BYTES_MAX)) {
                 return keep(who, redrawn, Kind.JPEG);
             }
         } catch (IOException e) {

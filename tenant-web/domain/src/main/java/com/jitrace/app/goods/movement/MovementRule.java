@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.movement;
 
-import java.util.Set;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A reason to refuse movements. Each bean of this type is asked before one is recorded, whatever its procedure. Of the signed-in user it may consider

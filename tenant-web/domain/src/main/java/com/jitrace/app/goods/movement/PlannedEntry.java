@@ -81,8 +81,8 @@ record PlannedEntry(
         alike.forEach(one -> one.moved.forEach(share -> share.unit()
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
         List<PlannedEntry> entries = new ArrayList<>();
-        for (List<PlannedStep> atOnce :
-                StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents)).values()) {
+        for (List<PlannedStep> atOnce : StepRound.grouped(alike, one -> List.of(one.at, one.earlierDay, one.documents))
+                .values()) {
             PlannedStep first = atOnce.getFirst();
             List<BrandShare> shares = atOnce.stream()
                     .flatMap(one -> one.moved.stream()

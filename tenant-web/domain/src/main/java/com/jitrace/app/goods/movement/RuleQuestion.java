@@ -16,7 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What the rules of one stage are told of a step beside its goods. Steps with equal questions are asked about together. */
-record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDate> day, Map<String, String> values, Set<String> products) {
+record RuleQuestion(
+        Action action,
+        Optional<PlaceInput> where,
+        Optional<LocalDate> day,
+        Map<String, String> values,
+        Set<String> products) {
 
     private static final Action ANY_PACKING = Action.Pack.into("");
     private static final Action ANY_UNPACKING = new Action.Unpack("");
@@ -38,7 +43,11 @@ record RuleQuestion(Action action, Optional<PlaceInput> where, Optional<LocalDat
                         .map(place -> one.earlierDay.orElse(TimeZones.day(one.at, place.region()))),
                 forPacks ? one.step.values() : Map.of(),
                 // equal values can pass for one product and fail for another
-                forPacks && (one.action() instanceof Action.PackStep || !one.step.values().isEmpty()) ? one.products() : Set.of());
+                forPacks
+                                && (one.action() instanceof Action.PackStep
+                                        || !one.step.values().isEmpty())
+                        ? one.products()
+                        : Set.of());
     }
 
     /** One movement; for a transfer one for each brand, because the addressee is the organisation's party there. */

@@ -1,8 +1,7 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.stream.Collectors;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks the rules about a round of steps, stage by stage, and gives each step the refusals and findings that concern it. */
@@ -61,7 +61,10 @@ class StepJudge {
     }
 
     private static Set<OrganisationId> brands(List<PlannedStep> steps) {
-        return steps.stream().flatMap(one -> one.goods.stream()).map(share -> share.party().tenant()).collect(Collectors.toSet());
+        return steps.stream()
+                .flatMap(one -> one.goods.stream())
+                .map(share -> share.party().tenant())
+                .collect(Collectors.toSet());
     }
 
     private static Ruling ask(Draft draft, List<MovementRule> asked, RuleQuestion question, List<PlannedStep> steps) {

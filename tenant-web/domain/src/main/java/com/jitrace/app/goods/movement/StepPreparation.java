@@ -1,23 +1,23 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.goods.media.SharingFiles;
-import java.util.Set;
-import com.jitrace.app.extension.PackField;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import jakarta.inject.Inject;
-import java.util.HashSet;
-import java.util.HashMap;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.lot.ContractLots;
-import com.jitrace.app.goods.selection.BrandShare;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.goods.media.SharingFiles;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Gives brands what checked steps refer to, before those are written: new lots and files. Call it outside transactions. */
 @ApplicationScoped
@@ -38,14 +38,25 @@ class StepPreparation {
         Map<OrganisationId, Set<String>> byBrand = new HashMap<>();
         for (PlannedEntry entry : checked.entries()) {
             OrganisationId brand = entry.share().party().tenant();
-            entry.event().document().flatMap(StepDocument::of).ifPresent(step -> step.values().forEach((name, value) -> {
-                if (Hash.isHex(value) && packs.of(brand).field(name).filter(PackField::isFile).isPresent()) {
-                    byBrand.computeIfAbsent(brand, first -> new HashSet<>()).add(value);
-                }
-            }));
+            entry.event()
+                    .document()
+                    .flatMap(StepDocument::of)
+                    .ifPresent(step -> step.values().forEach((name, value) -> {
+                        if (Hash.isHex(value)
+                                && packs.of(brand)
+                                        .field(name)
+                                        .filter(PackField::isFile)
+                                        .isPresent()) {
+                            byBrand.computeIfAbsent(brand, first -> new HashSet<>())
+                                    .add(value);
+                        }
+                    }));
         }
         return byBrand.entrySet().stream()
-                .flatMap(files -> sharing.handOver(checked.organisation(), files.getKey(), List.copyOf(files.getValue())).stream())
+                .flatMap(files ->
+                        sharing
+                                .handOver(checked.organisation(), files.getKey(), List.copyOf(files.getValue()))
+                                .stream())
                 .findFirst()
                 .map(key -> new Refusal("", key));
     }

@@ -17,7 +17,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +39,8 @@ class StepWriter {
     private final ShipmentSteps shipments;
 
     @Inject
-    StepWriter(Recording recording, Lots lots, UnitLabels labels, StepPreparation preparation, ShipmentSteps shipments) {
+    StepWriter(
+            Recording recording, Lots lots, UnitLabels labels, StepPreparation preparation, ShipmentSteps shipments) {
         this.shipments = shipments;
         this.preparation = preparation;
         this.recording = recording;

@@ -27,13 +27,7 @@ public record AssemblySnapshot(
      * @param held whether this organisation holds it, and it is not under way
      */
     public record Piece(
-            String code,
-            String ref,
-            int index,
-            String productId,
-            OrganisationId brand,
-            ItemState state,
-            boolean held) {
+            String code, String ref, int index, String productId, OrganisationId brand, ItemState state, boolean held) {
         /** {@code ref/index}. */
         public String name() {
             return ref + "/" + index;

@@ -1,16 +1,14 @@
 package com.jitrace.app.insight.industry;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import com.jitrace.spi.packfile.RuleDefinition;
 import com.jitrace.app.extension.OwnRules;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
 import com.jitrace.app.extension.ruleset.DryRunResult;
 import java.util.ArrayList;
-import com.jitrace.spi.Finding;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Counts where rules fire during a dry run, by the codes of their findings. */
 final class DryRunTally {
@@ -61,7 +59,8 @@ final class DryRunTally {
                                     count.entries.size(),
                                     count.entriesNow.size(),
                                     count.stock,
-                                    Stream.concat(count.ofSteps.stream(), count.ofStock.stream()).toList());
+                                    Stream.concat(count.ofSteps.stream(), count.ofStock.stream())
+                                            .toList());
                         })
                         .toList());
     }

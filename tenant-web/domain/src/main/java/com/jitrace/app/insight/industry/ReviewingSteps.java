@@ -1,14 +1,10 @@
 package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.spi.packfile.Facts;
-import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackCursor;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.goods.context.ContextQuery;
-import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -18,11 +14,10 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.readmodel.EventRows;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.packfile.Facts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.Session;
@@ -48,7 +43,12 @@ public class ReviewingSteps implements Chore {
 
     @Inject
     ReviewingSteps(
-            Databases databases, Organisations organisations, StepReplay replay, PackCalls calls, Events events, RuleSetNoteTask ruleSetNotes) {
+            Databases databases,
+            Organisations organisations,
+            StepReplay replay,
+            PackCalls calls,
+            Events events,
+            RuleSetNoteTask ruleSetNotes) {
         this.ruleSetNotes = ruleSetNotes;
         this.databases = databases;
         this.organisations = organisations;

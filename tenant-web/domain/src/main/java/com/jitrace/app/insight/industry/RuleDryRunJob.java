@@ -1,36 +1,36 @@
 package com.jitrace.app.insight.industry;
 
-import com.jitrace.spi.Values;
-import java.util.TreeMap;
-import java.util.Set;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.extension.editing.RuleSetPublicationService;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.spi.ProcessStep;
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.app.organisation.job.JobRun;
-import com.jitrace.app.organisation.job.JobResult;
-import com.jitrace.app.organisation.job.JobHandler;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.goods.context.ItemGroup;
-import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.goods.context.ItemContexts;
-import jakarta.inject.Inject;
-import com.jitrace.app.sync.readmodel.EventRows;
-import java.time.Duration;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.ruleset.DryRunResult;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.goods.context.ContextQuery;
-import java.util.stream.Collectors;
-import java.time.Clock;
-import java.util.function.BiConsumer;
+import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.Values;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Replays the brand's recent steps against its draft and the version in force, and looks for the stock that the draft would stop. */
 @ApplicationScoped
@@ -49,7 +49,14 @@ class RuleDryRunJob implements JobHandler {
     private final ReadModel model;
 
     @Inject
-    RuleDryRunJob(Databases databases, Clock clock, Organisations organisations, RuleSetRepository ruleSets, StepReplay replay, ItemContexts contexts, ReadModel model) {
+    RuleDryRunJob(
+            Databases databases,
+            Clock clock,
+            Organisations organisations,
+            RuleSetRepository ruleSets,
+            StepReplay replay,
+            ItemContexts contexts,
+            ReadModel model) {
         this.databases = databases;
         this.clock = clock;
         this.organisations = organisations;
@@ -84,11 +91,27 @@ class RuleDryRunJob implements JobHandler {
         while (done < steps.size()) {
             run.progress(done, steps.size() + stock.size());
             List<ItemEvent> some = steps.subList(done, Math.min(steps.size(), done + STEPS_AT_ONCE_MAX));
-            fire(brand, party, some, draft, (rule, one) -> tally.countStep(rule, one.event().entry(), one.goods().name(), one.step().name()));
-            fire(brand, party, some, inForce, (rule, one) -> tally.countStepNow(rule, one.event().entry()));
+            fire(
+                    brand,
+                    party,
+                    some,
+                    draft,
+                    (rule, one) -> tally.countStep(
+                            rule,
+                            one.event().entry(),
+                            one.goods().name(),
+                            one.step().name()));
+            fire(
+                    brand,
+                    party,
+                    some,
+                    inForce,
+                    (rule, one) -> tally.countStepNow(rule, one.event().entry()));
             done += some.size();
         }
-        for (Map.Entry<String, List<ItemRun>> batch : stock.stream().collect(Collectors.groupingBy(ItemRun::ref, TreeMap::new, Collectors.toList())).entrySet()) {
+        for (Map.Entry<String, List<ItemRun>> batch : stock.stream()
+                .collect(Collectors.groupingBy(ItemRun::ref, TreeMap::new, Collectors.toList()))
+                .entrySet()) {
             run.progress(done, steps.size() + stock.size());
             countStock(brand, party, draft, batch.getKey(), batch.getValue(), tally);
             done += batch.getValue().size();
@@ -106,19 +129,27 @@ class RuleDryRunJob implements JobHandler {
         });
     }
 
-    private void fire(OrganisationId brand, String party, List<ItemEvent> steps, OwnRules rules, BiConsumer<String, StepReplay.Replayed> fired) {
-        List<ItemEvent> judged = steps.stream().filter(step -> StepReplay.judges(rules, step)).toList();
+    private void fire(
+            OrganisationId brand,
+            String party,
+            List<ItemEvent> steps,
+            OwnRules rules,
+            BiConsumer<String, StepReplay.Replayed> fired) {
+        List<ItemEvent> judged =
+                steps.stream().filter(step -> StepReplay.judges(rules, step)).toList();
         for (StepReplay.Replayed one : replay.of(brand, party, judged, step -> rules)) {
             if (one.before().pack().isOwn()) {
                 rules.pack()
-                        .checkStep(one.step(), one.before().context(), one.before().circumstances())
+                        .checkStep(
+                                one.step(), one.before().context(), one.before().circumstances())
                         .forEach(finding -> fired.accept(finding.text().key(), one));
             }
         }
     }
 
     /** As if the brand packed the items, sent them to a new partner, sold them or built them in. */
-    private void countStock(OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, DryRunTally tally) {
+    private void countStock(
+            OrganisationId brand, String party, OwnRules draft, String ref, List<ItemRun> runs, DryRunTally tally) {
         Set<String> counted = draft.file().rules().stream()
                 .filter(DryRunResult::countsStock)
                 .map(draft.pack()::code)
@@ -126,7 +157,8 @@ class RuleDryRunJob implements JobHandler {
         if (counted.isEmpty()) {
             return;
         }
-        ContextQuery query = ContextQuery.of(ContextQuery.Purpose.RULES, party, clock.instant()).withOwn(Optional.of(draft));
+        ContextQuery query = ContextQuery.of(ContextQuery.Purpose.RULES, party, clock.instant())
+                .withOwn(Optional.of(draft));
         List<Run.Span> spans = runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
         for (ItemGroup group : databases.read(brand, session -> contexts.of(session, query, ref, spans))) {
@@ -134,11 +166,13 @@ class RuleDryRunJob implements JobHandler {
                     .filter(item -> item.pack().isOwn())
                     .flatMap(item -> DryRunResult.STEPS_OF_STOCK.stream()
                             .map(name -> new ProcessStep(name, query.now(), "", "", by, Optional.empty(), Values.NONE))
-                            .flatMap(step -> draft.pack().checkStep(step, item.context(), item.circumstances()).stream()))
+                            .flatMap(step ->
+                                    draft.pack().checkStep(step, item.context(), item.circumstances()).stream()))
                     .map(finding -> finding.text().key())
                     .filter(counted::contains)
                     .distinct()
-                    .forEach(rule -> tally.countStock(rule, group.name(), group.run().count()));
+                    .forEach(rule ->
+                            tally.countStock(rule, group.name(), group.run().count()));
         }
     }
 }

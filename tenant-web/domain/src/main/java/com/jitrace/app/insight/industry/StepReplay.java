@@ -1,27 +1,27 @@
 package com.jitrace.app.insight.industry;
 
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.ItemSteps;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.spi.Act;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ItemContext;
+import com.jitrace.spi.ProcessStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.Set;
-import com.jitrace.spi.ProcessStep;
-import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.List;
-import com.jitrace.app.goods.context.ItemSteps;
-import com.jitrace.app.goods.context.ItemGroup;
-import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.goods.context.ItemContexts;
-import com.jitrace.spi.ItemContext;
-import java.time.Instant;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.goods.context.ContextQuery;
-import com.jitrace.spi.Circumstances;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.spi.Act;
 
 /** Asks packs and own rules about a final step again. */
 @ApplicationScoped
@@ -48,22 +48,32 @@ class StepReplay {
     /** With the own rules that were in force before each step on the chain. */
     List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
         Map<ItemEvent.Id, OwnRules> inForce = databases.read(
-                brand, session -> steps.stream().collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(session, step))));
+                brand,
+                session -> steps.stream()
+                        .collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(session, step))));
         return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
     }
 
     /** One for each step, pack and group of goods, with today's values of product and lot. */
-    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
+    List<Replayed> of(
+            OrganisationId brand, String brandParty, List<ItemEvent> steps, Function<ItemEvent, OwnRules> own) {
         Function<ItemEvent, ContextQuery> queries = step -> new ContextQuery(
-                        ContextQuery.Purpose.RULES, brandParty, "", Instant.ofEpochMilli(step.happenedAt()), step.region(), "")
+                        ContextQuery.Purpose.RULES,
+                        brandParty,
+                        "",
+                        Instant.ofEpochMilli(step.happenedAt()),
+                        step.region(),
+                        "")
                 .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
         return databases.read(brand, session -> {
             Map<ItemEvent.Id, List<ItemGroup>> groups = contexts.after(session, queries, steps);
             return steps.stream()
-                    .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream().flatMap(group -> {
-                        Set<String> markets = contexts.markets(session, step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
-                        return group.packs().stream().map(item -> replayed(group, item, step, markets));
-                    }))
+                    .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
+                            .flatMap(group -> {
+                                Set<String> markets = contexts.markets(
+                                        session, step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
+                                return group.packs().stream().map(item -> replayed(group, item, step, markets));
+                            }))
                     .toList();
         });
     }
@@ -80,14 +90,23 @@ class StepReplay {
     }
 
     private static Replayed replayed(ItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
-        ItemContext before = ItemSteps.beforeLast(after.context(), ItemContexts.status(step.prior().status()));
+        ItemContext before = ItemSteps.beforeLast(
+                after.context(), ItemContexts.status(step.prior().status()));
         return new Replayed(
-                step, group, after, after.withContext(before).askedAt(checkpoint(after.context().steps().getLast(), before), markets));
+                step,
+                group,
+                after,
+                after.withContext(before)
+                        .askedAt(checkpoint(after.context().steps().getLast(), before), markets));
     }
 
     /** The chain does not say who asked, but a supplier's part comes to the brand through a gate. */
     private static Circumstances.Checkpoint checkpoint(ProcessStep step, ItemContext before) {
-        if (step.is(Act.RECEIVE) && step.by().isBrand() && before.last("commission").filter(made -> !made.by().isBrand()).isPresent()) {
+        if (step.is(Act.RECEIVE)
+                && step.by().isBrand()
+                && before.last("commission")
+                        .filter(made -> !made.by().isBrand())
+                        .isPresent()) {
             return Circumstances.Checkpoint.GATE;
         }
         return step.is(Act.RELEASE) && before.last("assemble").isPresent()

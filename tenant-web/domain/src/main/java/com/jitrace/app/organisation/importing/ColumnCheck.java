@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.importing;
 
-import java.util.Set;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
@@ -11,6 +10,7 @@ import com.jitrace.app.table.Header;
 import com.jitrace.app.table.IdentifierDoubts;
 import com.jitrace.app.table.ValueKind;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Judges the column of each field by its values: whether another column fits better, and whether its identifiers are whole. */

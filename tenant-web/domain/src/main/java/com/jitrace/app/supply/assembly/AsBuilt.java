@@ -170,8 +170,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
             return Optional.of("assembly.foreign");
         }
         return switch (part.state().status()) {
-            case ItemState.RELEASED ->
-                part.held() ? Optional.empty() : Optional.of("assembly.not-here");
+            case ItemState.RELEASED -> part.held() ? Optional.empty() : Optional.of("assembly.not-here");
             case ItemState.CONSUMED -> Optional.of("assembly.consumed");
             case ItemState.DESTROYED, ItemState.CANCELLED -> Optional.of("assembly.scrapped");
             case ItemState.ISSUED -> Optional.of("assembly.not-commissioned");

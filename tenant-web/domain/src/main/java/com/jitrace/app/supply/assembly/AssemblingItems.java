@@ -1,9 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -14,15 +11,16 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.hold.Holds;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +125,10 @@ public class AssemblingItems {
                                     AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole), bench, item, where)
                             .and(byCode)
                             .and(picked.refusals())
-                            .and(item.brand().equals(unitOfWork.user().organisation()) ? List.of() : heldByBuilder(bench));
+                            .and(
+                                    item.brand().equals(unitOfWork.user().organisation())
+                                            ? List.of()
+                                            : heldByBuilder(bench));
                     return isMadeNow(item)
                             ? built.without("assembly.item-not-commissioned")
                             : built.without(AsBuilt.SOLD);
@@ -138,9 +139,11 @@ public class AssemblingItems {
     private AsBuilt withHistory(
             AsBuilt built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
         String region = where.map(PlaceInput::region).orElse("");
-        return unitOfWork.inDatabaseOf(item.brand(), session -> built.and(
-                        new PartRefusals(new BlockedParts(session, model), unitOfWork.now(), region).of(bench))
-                .withUsed(new PartHistory(session, bench).used()));
+        return unitOfWork.inDatabaseOf(
+                item.brand(),
+                session -> built.and(
+                                new PartRefusals(new BlockedParts(session, model), unitOfWork.now(), region).of(bench))
+                        .withUsed(new PartHistory(session, bench).used()));
     }
 
     /** A brand's own item is recorded as made with its first parts. */

@@ -1,17 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.ProductionLot;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.sync.readmodel.Genealogy;
 import com.jitrace.app.sync.readmodel.Run;
-import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** What the database of their brand says about the earlier use of the parts on a bench, in the caller's transaction. */

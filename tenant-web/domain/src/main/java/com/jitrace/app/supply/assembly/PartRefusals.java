@@ -1,21 +1,21 @@
 package com.jitrace.app.supply.assembly;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import com.jitrace.app.supply.hold.PartObstacles;
-import java.util.Optional;
-import java.time.LocalDate;
-import java.util.List;
-import java.util.LinkedHashMap;
-import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.goods.code.IssuedItem;
-import java.util.stream.Collectors;
-import com.jitrace.app.supply.hold.BlockedParts;
-import com.jitrace.app.goods.recording.AssemblySnapshot;
-import java.util.ArrayList;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.hold.PartObstacles;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Words what {@link BlockedParts} has against the parts of a bench or a workshop. */
 record PartRefusals(BlockedParts blocked, long now, String region) {
@@ -26,17 +26,28 @@ record PartRefusals(BlockedParts blocked, long now, String region) {
                 .filter(part -> part.held() && part.state().status().equals(ItemState.RELEASED))
                 .collect(Collectors.groupingBy(AssemblySnapshot.Piece::ref, LinkedHashMap::new, Collectors.toList()))
                 .forEach((ref, parts) -> {
-                    IntSummaryStatistics indexes = parts.stream().mapToInt(AssemblySnapshot.Piece::index).summaryStatistics();
+                    IntSummaryStatistics indexes = parts.stream()
+                            .mapToInt(AssemblySnapshot.Piece::index)
+                            .summaryStatistics();
                     PartObstacles obstacles = blocked.obstacles(
-                            parts.getFirst().productId(), ref, new Run.Span(indexes.getMin(), indexes.getMax()), now, region);
-                    parts.forEach(part -> refusals.addAll(
-                            of(obstacles, part.code(), new Run(part.index(), part.index(), part.state()), "assembly.blocked-inside")));
+                            parts.getFirst().productId(),
+                            ref,
+                            new Run.Span(indexes.getMin(), indexes.getMax()),
+                            now,
+                            region);
+                    parts.forEach(part -> refusals.addAll(of(
+                            obstacles,
+                            part.code(),
+                            new Run(part.index(), part.index(), part.state()),
+                            "assembly.blocked-inside")));
                 });
         for (AssemblySnapshot.Counted some : bench.counted()) {
             if (blocked.isHeld(some.lot())) {
                 refusals.add(new Refusal(some.lot(), "assembly.on-hold"));
             }
-            blocked.expiry(some.lot(), now, region).filter(day -> some.there() > 0).ifPresent(day -> refusals.add(expired(some.lot(), day)));
+            blocked.expiry(some.lot(), now, region)
+                    .filter(day -> some.there() > 0)
+                    .ifPresent(day -> refusals.add(expired(some.lot(), day)));
         }
         return refusals;
     }
@@ -44,7 +55,11 @@ record PartRefusals(BlockedParts blocked, long now, String region) {
     /** The gravest one. A workshop's code for blocked contents is that of a hold. */
     Optional<Refusal> of(IssuedItem spare, ItemState state) {
         Run run = new Run(spare.index(), spare.index(), state);
-        return of(blocked.obstacles(spare.productId(), spare.ref(), run.span(), now, region), spare.code().value(), run, "assembly.on-hold")
+        return of(
+                        blocked.obstacles(spare.productId(), spare.ref(), run.span(), now, region),
+                        spare.code().value(),
+                        run,
+                        "assembly.on-hold")
                 .stream()
                 .findFirst();
     }
@@ -56,7 +71,9 @@ record PartRefusals(BlockedParts blocked, long now, String region) {
                     case RECALLED -> Stream.of(new Refusal(code, "assembly.recalled"));
                     case HELD -> Stream.of(new Refusal(code, "assembly.on-hold"));
                     case RECALLED_INSIDE, HELD_INSIDE ->
-                        found.contains(PartObstacles.Obstacle.RECALLED) ? Stream.empty() : Stream.of(new Refusal(code, ofContents));
+                        found.contains(PartObstacles.Obstacle.RECALLED)
+                                ? Stream.empty()
+                                : Stream.of(new Refusal(code, ofContents));
                     case EXPIRED -> obstacles.expiry(part.state()).map(day -> expired(code, day)).stream();
                 })
                 .distinct()

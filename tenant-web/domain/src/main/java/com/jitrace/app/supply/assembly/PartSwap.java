@@ -2,7 +2,6 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.Genealogy;

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -31,7 +31,8 @@ public class SwappingParts {
 
     public sealed interface Outcome {}
 
-    public record Swapped(long submission, PartSwap.RecallAfterSwap recall, List<PackFinding> findings) implements Outcome {}
+    public record Swapped(long submission, PartSwap.RecallAfterSwap recall, List<PackFinding> findings)
+            implements Outcome {}
 
     public record NotSwapped(List<Refusal> refusals) implements Outcome {
         public NotSwapped(String subject, String code) {
@@ -73,16 +74,18 @@ public class SwappingParts {
         List<BrandShare> shares = Stream.of(swap.item(), swap.newPart())
                 .map(one -> new BrandShare(party, true, PartSwap.goods(one), Set.of(one.productId()), 1))
                 .toList();
-        Ruling ruling = rules.judge(
-                brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
+        Ruling ruling =
+                rules.judge(brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
         return unitOfWork.inDatabaseOf(brand, session -> {
             if (outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX).stream()
                     .flatMap(row -> row.statements().stream())
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");
             }
-            List<Refusal> refusals =
-                    swap.obstacle(session, model, unitOfWork.now()).or(() -> ofGate).map(List::of).orElse(ruling.refusals());
+            List<Refusal> refusals = swap.obstacle(session, model, unitOfWork.now())
+                    .or(() -> ofGate)
+                    .map(List::of)
+                    .orElse(ruling.refusals());
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }

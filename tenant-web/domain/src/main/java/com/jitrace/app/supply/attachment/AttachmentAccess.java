@@ -1,21 +1,21 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.util.stream.Stream;
+import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.Partnerships;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import java.util.Optional;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.extension.EnabledPacks;
-import java.util.Comparator;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says for which brands the signed-in user works with files: the own one, and as a supplier its present customers. Call it outside transactions. */
 @ApplicationScoped
@@ -26,7 +26,8 @@ public class AttachmentAccess {
     private final EnabledPacks packs;
 
     @Inject
-    AttachmentAccess(UnitOfWork unitOfWork, Partnerships partnerships, Organisations organisations, EnabledPacks packs) {
+    AttachmentAccess(
+            UnitOfWork unitOfWork, Partnerships partnerships, Organisations organisations, EnabledPacks packs) {
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
         this.organisations = organisations;
@@ -37,11 +38,13 @@ public class AttachmentAccess {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
     public List<AttachmentScope> scopes() {
         SignedIn who = unitOfWork.user();
-        boolean ofBrand = Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
+        boolean ofBrand =
+                Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
         return partnerships.lasting(who.organisation()).stream()
                 .filter(party -> party.tenant().equals(party.organisation()) ? ofBrand : who.has(Role.SUPPLIER))
                 .map(this::scope)
-                .sorted(Comparator.comparing((AttachmentScope scope) -> !scope.isOwn()).thenComparing(AttachmentScope::brandName))
+                .sorted(Comparator.comparing((AttachmentScope scope) -> !scope.isOwn())
+                        .thenComparing(AttachmentScope::brandName))
                 .toList();
     }
 
@@ -49,7 +52,9 @@ public class AttachmentAccess {
     Optional<AttachmentScope> find(String party) {
         List<AttachmentScope> all = scopes();
         return all.stream()
-                .filter(scope -> party.isEmpty() ? scope.isOwn() || all.size() == 1 : scope.party().id().equals(party))
+                .filter(scope -> party.isEmpty()
+                        ? scope.isOwn() || all.size() == 1
+                        : scope.party().id().equals(party))
                 .findFirst();
     }
 
@@ -59,7 +64,8 @@ public class AttachmentAccess {
     }
 
     private AttachmentScope scope(Party party) {
-        AttachmentKinds kinds = new AttachmentKinds(packs.of(party.tenant()).own().file().files());
+        AttachmentKinds kinds =
+                new AttachmentKinds(packs.of(party.tenant()).own().file().files());
         return new AttachmentScope(
                 party,
                 organisations.find(party.tenant()).map(Organisation::name).orElse(""),

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.stream.Collectors;
+import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import java.util.Optional;
-import com.jitrace.app.goods.lot.Lots;
-import java.util.List;
 import com.jitrace.spi.packfile.FileKind;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The kinds of files that a brand takes: those of its rules, and always one for a part's certificate. */
 public record AttachmentKinds(List<FileKind> declared) {
@@ -17,8 +17,12 @@ public record AttachmentKinds(List<FileKind> declared) {
 
     /** The ids of those that take new files. */
     public List<String> open() {
-        List<String> ids = new ArrayList<>(declared.stream().filter(kind -> !kind.closed()).map(FileKind::id).toList());
-        if (declared.stream().noneMatch(kind -> kind.id().equals(CERTIFICATE) || (kind.certificate() && !kind.closed()))) {
+        List<String> ids = new ArrayList<>(declared.stream()
+                .filter(kind -> !kind.closed())
+                .map(FileKind::id)
+                .toList());
+        if (declared.stream()
+                .noneMatch(kind -> kind.id().equals(CERTIFICATE) || (kind.certificate() && !kind.closed()))) {
             ids.add(CERTIFICATE);
         }
         return ids;
@@ -27,7 +31,10 @@ public record AttachmentKinds(List<FileKind> declared) {
     /** A supplier must not publish on the brand's pages, or satisfy the brand's own checks, unless the brand says so. */
     AttachmentKinds forSuppliers() {
         return new AttachmentKinds(declared.stream()
-                .map(kind -> kind.bySuppliers() || kind.certificate() || kind.id().equals(CERTIFICATE) ? kind : kind.asClosed())
+                .map(kind ->
+                        kind.bySuppliers() || kind.certificate() || kind.id().equals(CERTIFICATE)
+                                ? kind
+                                : kind.asClosed())
                 .toList());
     }
 
@@ -49,7 +56,8 @@ public record AttachmentKinds(List<FileKind> declared) {
             return Optional.of(typed);
         }
         List<String> fitting = open().stream()
-                .filter(id -> Stream.of(id, label(id).english(), label(id).chinese()).anyMatch(name -> Lots.tidy(name).equalsIgnoreCase(Lots.tidy(typed))))
+                .filter(id -> Stream.of(id, label(id).english(), label(id).chinese())
+                        .anyMatch(name -> Lots.tidy(name).equalsIgnoreCase(Lots.tidy(typed))))
                 .toList();
         return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
     }
@@ -58,6 +66,8 @@ public record AttachmentKinds(List<FileKind> declared) {
     Stream<String> countedAs(String id) {
         return Stream.concat(
                 Stream.of(id),
-                declared.stream().filter(kind -> kind.certificate() && id.equals(CERTIFICATE)).map(FileKind::id));
+                declared.stream()
+                        .filter(kind -> kind.certificate() && id.equals(CERTIFICATE))
+                        .map(FileKind::id));
     }
 }

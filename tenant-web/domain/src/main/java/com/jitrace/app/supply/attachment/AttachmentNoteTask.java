@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Outcome;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import com.jitrace.app.organisation.upkeep.Chore;
-import com.jitrace.chain.gateway.ChainGateway;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.chain.gateway.Outcome;
 
 /** Stores where the notes of attachments are in the log, and submits refused ones again. */
 @ApplicationScoped
@@ -43,7 +43,9 @@ class AttachmentNoteTask implements Chore {
             for (long id : attachments.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
                 outbox.refused(session, id)
                         .ifPresent(refused -> attachments.setResubmitted(
-                                id, outbox.addAgain(session, brand, party, refused.statements()), unitOfWork.now() + AFTER_REFUSAL.toMillis()));
+                                id,
+                                outbox.addAgain(session, brand, party, refused.statements()),
+                                unitOfWork.now() + AFTER_REFUSAL.toMillis()));
                 outbox.certified(session, id).ifPresent(sent -> {
                     if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
                         // entries follow their batch's own leaf

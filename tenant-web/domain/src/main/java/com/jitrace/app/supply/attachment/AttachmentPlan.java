@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.List;
 import com.jitrace.app.table.FieldFault;
+import java.util.List;
 
 /**
  * What a list of requests would do.

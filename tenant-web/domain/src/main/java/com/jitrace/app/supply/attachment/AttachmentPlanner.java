@@ -1,24 +1,24 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.util.Set;
-import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import com.jitrace.app.goods.media.MediaFile;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.app.goods.code.IssuedItem;
-import jakarta.inject.Inject;
-import java.util.HashSet;
-import java.util.HashMap;
-import com.jitrace.app.table.FieldFault;
-import java.util.stream.Collectors;
-import com.jitrace.app.sync.chainstatus.ChainRules;
-import java.util.ArrayList;
-import jakarta.enterprise.context.ApplicationScoped;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks requests to attach files, and stores nothing. Call it outside transactions. */
 @ApplicationScoped
@@ -41,11 +41,15 @@ class AttachmentPlanner {
             return new AttachmentPlan(scope, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
         }
         Map<String, IssuedItem> items = items(requests);
-        Set<String> uploaded = unitOfWork.inOwnDatabase(session -> ProductFiles.findAll(session, requests.stream().map(AttachmentRequest::file).toList())
-                .values().stream()
-                .filter(file -> !file.kind().isVideo())
-                .map(MediaFile::hash)
-                .collect(Collectors.toSet()));
+        Set<String> uploaded = unitOfWork.inOwnDatabase(session ->
+                ProductFiles.findAll(
+                                session,
+                                requests.stream().map(AttachmentRequest::file).toList())
+                        .values()
+                        .stream()
+                        .filter(file -> !file.kind().isVideo())
+                        .map(MediaFile::hash)
+                        .collect(Collectors.toSet()));
         return unitOfWork.readDatabaseOf(scope.brand(), session -> {
             SubjectFinder finder = new SubjectFinder(scope, items, subjects);
             List<FileAttachment> known = new AttachmentRepository(session).ofFiles(uploaded);
@@ -67,7 +71,8 @@ class AttachmentPlanner {
                     }
                     for (AttachmentSubject subject : finder.find(request)) {
                         List<Object> key = List.of(kind, request.file(), subject);
-                        if (!attached.contains(key) && covers(barred.getOrDefault(request.file(), List.of()), kind, subject)) {
+                        if (!attached.contains(key)
+                                && covers(barred.getOrDefault(request.file(), List.of()), kind, subject)) {
                             throw new SubjectFinder.NotFound("file", "attachment.brand-withdrew");
                         }
                         drafts.add(new AttachmentPlan.Draft(request, kind, subject, attached.add(key)));
@@ -81,22 +86,29 @@ class AttachmentPlanner {
     }
 
     private static boolean covers(List<FileAttachment> attachments, String kind, AttachmentSubject subject) {
-        return attachments.stream().anyMatch(one -> one.kind().equals(kind) && one.subject().overlaps(subject));
+        return attachments.stream()
+                .anyMatch(one -> one.kind().equals(kind) && one.subject().overlaps(subject));
     }
 
     private static String kind(AttachmentKinds kinds, String typed) throws SubjectFinder.NotFound {
         if (typed.isEmpty() && kinds.open().size() == 1) {
             return kinds.open().getFirst();
         }
-        return kinds.find(typed).orElseThrow(() -> new SubjectFinder.NotFound(FieldFault.worded(
-                "kind", "attachment.kind-unknown", texts -> texts.say("attachment.kind-unknown", kinds.openLabels(texts.language())))));
+        return kinds.find(typed)
+                .orElseThrow(() -> new SubjectFinder.NotFound(FieldFault.worded(
+                        "kind",
+                        "attachment.kind-unknown",
+                        texts -> texts.say("attachment.kind-unknown", kinds.openLabels(texts.language())))));
     }
 
     /** By the texts of their codes. */
     private Map<String, IssuedItem> items(List<AttachmentRequest> requests) {
         OrganisationId self = unitOfWork.user().organisation();
         Map<String, Code> codes = visibleCodes.read(
-                self, requests.stream().flatMap(request -> request.codes().stream().limit(AttachmentRequest.CODES_MAX)).toList());
+                self,
+                requests.stream()
+                        .flatMap(request -> request.codes().stream().limit(AttachmentRequest.CODES_MAX))
+                        .toList());
         Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
         Map<String, IssuedItem> items = new HashMap<>();
         codes.forEach((text, code) -> Optional.ofNullable(located.get(code)).ifPresent(item -> items.put(text, item)));

@@ -1,22 +1,22 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.util.function.UnaryOperator;
-import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import java.util.List;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.Translated;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
-import com.jitrace.app.sync.projection.BatchOwners;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.organisation.account.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Shows a brand all files on its goods, and a partner those that it attached. Call it outside transactions. */
 @ApplicationScoped
@@ -32,7 +32,12 @@ public class AttachmentReader {
     private final BatchOwners batchOwners;
 
     @Inject
-    AttachmentReader(UnitOfWork unitOfWork, AttachmentAccess access, HeldFileQueries heldFiles, SubjectQueries subjects, BatchOwners batchOwners) {
+    AttachmentReader(
+            UnitOfWork unitOfWork,
+            AttachmentAccess access,
+            HeldFileQueries heldFiles,
+            SubjectQueries subjects,
+            BatchOwners batchOwners) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.heldFiles = heldFiles;
@@ -50,7 +55,9 @@ public class AttachmentReader {
         return access.find(party)
                 .map(scope -> unitOfWork
                         .readDatabaseOf(
-                                scope.brand(), session -> new AttachmentRepository(session).page(scope.isOwn() ? "" : scope.party().id(), query))
+                                scope.brand(),
+                                session -> new AttachmentRepository(session)
+                                        .page(scope.isOwn() ? "" : scope.party().id(), query))
                         .load(some -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, some))))
                 .orElseGet(() -> ListRows.of(List.of(), query));
     }
@@ -58,17 +65,20 @@ public class AttachmentReader {
     /** Those that count for any of these items, newest first. */
     public List<AttachmentRow> ofItems(String ref, Run.Span items) {
         return scope(ref)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, visible(scope, ref, items))))
+                .map(scope ->
+                        unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
     private List<FileAttachment> visible(AttachmentScope scope, String ref, Run.Span items) {
-        if (!scope.isOwn() && subjects.madeBy(scope.party().id(), ref, List.of(items)).isEmpty()) {
+        if (!scope.isOwn()
+                && subjects.madeBy(scope.party().id(), ref, List.of(items)).isEmpty()) {
             return List.of();
         }
         return heldFiles.attachments(ref, items, heldFiles.records(ref, items), subjects.lotsOf(ref, items)).stream()
-                .filter(one -> scope.isOwn() || one.author().equals(scope.party().id()))
+                .filter(one ->
+                        scope.isOwn() || one.author().equals(scope.party().id()))
                 .toList();
     }
 
@@ -76,14 +86,16 @@ public class AttachmentReader {
     public List<ItemFile> held(String ref, int index) {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> held(scope, ref, new Run.Span(index, index))))
+                .map(scope -> unitOfWork.readDatabaseOf(
+                        scope.brand(), session -> held(scope, ref, new Run.Span(index, index))))
                 .orElse(List.of());
     }
 
     private List<ItemFile> held(AttachmentScope scope, String ref, Run.Span item) {
         List<StoredRecord> records = heldFiles.records(ref, item);
         return Stream.concat(
-                        heldFiles.held(records).stream().map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
+                        heldFiles.held(records).stream()
+                                .map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
                         heldFiles.attachments(ref, item, records, subjects.lotsOf(ref, item)).stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()

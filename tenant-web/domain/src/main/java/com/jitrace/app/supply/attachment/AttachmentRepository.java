@@ -1,19 +1,19 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import org.hibernate.Session;
-import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.ListQuery;
-import java.util.List;
-import java.util.stream.IntStream;
-import com.jitrace.app.organisation.feature.FeatureUse;
-import java.util.Collection;
-import java.util.ArrayList;
+import com.jitrace.app.sync.readmodel.Run;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.organisation.feature.Feature;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
 
 /** The attachments in a brand's database, in the caller's transaction. */
 record AttachmentRepository(Session session) {
@@ -25,24 +25,40 @@ record AttachmentRepository(Session session) {
                 session,
                 "INSERT INTO attachment (id, kind, file_hash, file_name, author_party, added_at, salt, details_salt, outbox_id, outbox_entry,"
                         + " ref, first_index, last_index, lot_id, maker_party, heat)",
-                IntStream.range(0, attachments.size()).mapToObj(entry -> row(attachments.get(entry), outboxId, entry)).toList(),
+                IntStream.range(0, attachments.size())
+                        .mapToObj(entry -> row(attachments.get(entry), outboxId, entry))
+                        .toList(),
                 "");
     }
 
     private static List<Object> row(FileAttachment one, long outboxId, int entry) {
         List<Object> row = new ArrayList<>(List.of(
-                one.id(), one.kind(), one.file(), one.name(), one.author(), one.addedAt(), one.salt(), one.detailsSalt(), outboxId, entry));
-        row.addAll(switch (one.subject()) {
-            case AttachmentSubject.Items items -> List.of(items.ref(), items.first(), items.last(), "", "", "");
-            case AttachmentSubject.ProductionLot lot -> List.of("", 0, 0, lot.id(), "", "");
-            case AttachmentSubject.Heat heat -> List.of("", 0, 0, "", heat.maker(), heat.number());
-        });
+                one.id(),
+                one.kind(),
+                one.file(),
+                one.name(),
+                one.author(),
+                one.addedAt(),
+                one.salt(),
+                one.detailsSalt(),
+                outboxId,
+                entry));
+        row.addAll(
+                switch (one.subject()) {
+                    case AttachmentSubject.Items items -> List.of(items.ref(), items.first(), items.last(), "", "", "");
+                    case AttachmentSubject.ProductionLot lot -> List.of("", 0, 0, lot.id(), "", "");
+                    case AttachmentSubject.Heat heat -> List.of("", 0, 0, "", heat.maker(), heat.number());
+                });
         return row;
     }
 
     /** Like all that do not say otherwise: without the withdrawn ones. */
     List<FileAttachment> ofItems(String ref, Run.Span items) {
-        return select(Sql.of("attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0", ref, items.last(), items.first()));
+        return select(Sql.of(
+                "attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0",
+                ref,
+                items.last(),
+                items.first()));
     }
 
     List<FileAttachment> ofLot(String id) {
@@ -56,10 +72,14 @@ record AttachmentRepository(Session session) {
 
     boolean isOnlyOf(String hash, AttachmentSubject.Items items) {
         return Sql.of(
-                        "SELECT EXISTS (SELECT 1 FROM attachment WHERE file_hash = ? AND withdrawn_at = 0"
-                                + " AND NOT (ref = ? AND first_index = ? AND last_index = ?))",
-                        Sql.ascii(hash), items.ref(), items.first(), items.last())
-                .number(session) == 0;
+                                "SELECT EXISTS (SELECT 1 FROM attachment WHERE file_hash = ? AND withdrawn_at = 0"
+                                        + " AND NOT (ref = ? AND first_index = ? AND last_index = ?))",
+                                Sql.ascii(hash),
+                                items.ref(),
+                                items.first(),
+                                items.last())
+                        .number(session)
+                == 0;
     }
 
     /** Also the withdrawn ones. */
@@ -68,7 +88,8 @@ record AttachmentRepository(Session session) {
     }
 
     private List<FileAttachment> withAny(String source, Collection<String> values) {
-        List<String> all = values.stream().filter(value -> !value.isEmpty()).distinct().toList();
+        List<String> all =
+                values.stream().filter(value -> !value.isEmpty()).distinct().toList();
         return IntStream.iterate(0, from -> from < all.size(), from -> from + VALUES_PER_QUERY_MAX)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + VALUES_PER_QUERY_MAX)))
                 .flatMap(some -> select(Sql.of(source, some)).stream())
@@ -77,7 +98,8 @@ record AttachmentRepository(Session session) {
 
     /** Also the withdrawn ones, of this author or, for "", of all. */
     ListRows<FileAttachment> page(String author, ListQuery query) {
-        Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat").andIf(!author.isEmpty(), "author_party = ?", author);
+        Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat")
+                .andIf(!author.isEmpty(), "author_party = ?", author);
         return new SqlList("id", Sql.of("attachment WHERE ?", wanted), "added_at DESC, outbox_id DESC, outbox_entry")
                 .sortable("file", "file_name")
                 .sortable("kind", "kind")
@@ -105,7 +127,8 @@ record AttachmentRepository(Session session) {
 
     private static AttachmentSubject subject(ResultSet row) throws SQLException {
         if (!row.getString("ref").isEmpty()) {
-            return new AttachmentSubject.Items(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
+            return new AttachmentSubject.Items(
+                    row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
         }
         return row.getString("lot_id").isEmpty()
                 ? new AttachmentSubject.Heat(row.getString("maker_party"), row.getString("heat"))
@@ -114,25 +137,40 @@ record AttachmentRepository(Session session) {
 
     /** False if there is none, or it is withdrawn already. */
     boolean withdraw(String id, long now) {
-        return Sql.of("UPDATE attachment SET withdrawn_at = ? WHERE id = ? AND withdrawn_at = 0", now, Sql.ascii(id)).update(session) > 0;
+        return Sql.of("UPDATE attachment SET withdrawn_at = ? WHERE id = ? AND withdrawn_at = 0", now, Sql.ascii(id))
+                        .update(session)
+                > 0;
     }
 
     long firstDue(long otherwise) {
-        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM attachment WHERE leaf_index = 0", otherwise).number(session);
+        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM attachment WHERE leaf_index = 0", otherwise)
+                .number(session);
     }
 
     /** The rows of the outbox that have pending notes. */
     List<Long> dueSubmissions(long now, int rowsMax) {
-        return Sql.of("SELECT DISTINCT outbox_id FROM attachment WHERE leaf_index = 0 AND due_at <= ? ORDER BY outbox_id LIMIT ?", now, rowsMax)
+        return Sql.of(
+                        "SELECT DISTINCT outbox_id FROM attachment WHERE leaf_index = 0 AND due_at <= ? ORDER BY outbox_id LIMIT ?",
+                        now,
+                        rowsMax)
                 .list(session, row -> row.getLong(1));
     }
 
     void setFinal(long outboxId, long firstLeaf) {
-        Sql.of("UPDATE attachment SET leaf_index = ? + outbox_entry WHERE leaf_index = 0 AND outbox_id = ?", firstLeaf, outboxId).execute(session);
+        Sql.of(
+                        "UPDATE attachment SET leaf_index = ? + outbox_entry WHERE leaf_index = 0 AND outbox_id = ?",
+                        firstLeaf,
+                        outboxId)
+                .execute(session);
     }
 
     void setResubmitted(long refusedId, long outboxId, long dueAt) {
-        Sql.of("UPDATE attachment SET outbox_id = ?, due_at = ? WHERE leaf_index = 0 AND outbox_id = ?", outboxId, dueAt, refusedId).execute(session);
+        Sql.of(
+                        "UPDATE attachment SET outbox_id = ?, due_at = ? WHERE leaf_index = 0 AND outbox_id = ?",
+                        outboxId,
+                        dueAt,
+                        refusedId)
+                .execute(session);
     }
 
     static FeatureUse featureUse() {

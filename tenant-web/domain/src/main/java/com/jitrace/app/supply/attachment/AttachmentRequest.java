@@ -12,6 +12,14 @@ import java.util.List;
  * @param supplier the party or name of the heat's maker, if the brand attaches the file
  */
 public record AttachmentRequest(
-        int line, String kind, String file, String name, List<String> codes, String gtin, String lot, String heat, String supplier) {
+        int line,
+        String kind,
+        String file,
+        String name,
+        List<String> codes,
+        String gtin,
+        String lot,
+        String heat,
+        String supplier) {
     public static final int CODES_MAX = 1_000;
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
 
 /**
  * An attachment with the words for its reader.
@@ -27,7 +27,8 @@ public record AttachmentRow(FileAttachment attachment, Translated kind, String a
 
     static Translated describe(AttachmentSubject subject, String lot) {
         return switch (subject) {
-            case AttachmentSubject.Items items -> Translated.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
+            case AttachmentSubject.Items items ->
+                Translated.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
             case AttachmentSubject.ProductionLot any -> Translated.of("attachment.of-lot", lot);
             case AttachmentSubject.Heat heat -> Translated.of("attachment.of-heat", heat.number());
         };

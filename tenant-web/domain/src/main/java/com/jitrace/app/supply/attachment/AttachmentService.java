@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.organisation.account.Allowed;
 import jakarta.enterprise.inject.Produces;
-import com.jitrace.app.organisation.account.Role;
+import jakarta.inject.Inject;
+import java.util.List;
 
 /** Attaches files to items, lots and heats, and withdraws them. */
 @ApplicationScoped
@@ -20,7 +20,8 @@ public class AttachmentService {
     private final AttachmentWriter writer;
 
     @Inject
-    AttachmentService(UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+    AttachmentService(
+            UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.planner = planner;

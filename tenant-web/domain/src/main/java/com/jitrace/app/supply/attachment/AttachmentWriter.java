@@ -1,18 +1,18 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.goods.media.SharingFiles;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import java.util.Optional;
-import com.jitrace.app.table.ListOutcome;
-import java.util.List;
-import jakarta.inject.Inject;
 import com.jitrace.app.goods.media.FileArchive;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.goods.media.SharingFiles;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.table.ListOutcome;
 import com.jitrace.chain.entry.Note;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Gives the brand its copies of the files, and then stores the attachments with their notes. Call it outside transactions. */
 @ApplicationScoped
@@ -35,9 +35,14 @@ class AttachmentWriter {
     /** Stores all new attachments of a plan, or none. The submissions are the brand's, so a partner is not told them. */
     ListOutcome write(AttachmentPlan plan) {
         AttachmentScope scope = plan.scope();
-        List<FileAttachment> added = plan.drafts().stream().filter(AttachmentPlan.Draft::isNew).map(draft -> attachment(scope, draft)).toList();
+        List<FileAttachment> added = plan.drafts().stream()
+                .filter(AttachmentPlan.Draft::isNew)
+                .map(draft -> attachment(scope, draft))
+                .toList();
         Optional<String> refusal = sharing.handOver(
-                scope.party().organisation(), scope.brand(), added.stream().map(FileAttachment::file).distinct().toList());
+                scope.party().organisation(),
+                scope.brand(),
+                added.stream().map(FileAttachment::file).distinct().toList());
         if (refusal.isPresent()) {
             return ListOutcome.NotStored.of("file", refusal.get());
         }
@@ -46,23 +51,43 @@ class AttachmentWriter {
         List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), session -> {
             List<Long> rows = new ArrayList<>();
             for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {
-                List<FileAttachment> some = added.subList(from, Math.min(added.size(), from + NOTES_PER_SUBMISSION_MAX));
+                List<FileAttachment> some =
+                        added.subList(from, Math.min(added.size(), from + NOTES_PER_SUBMISSION_MAX));
                 rows.add(outbox.add(
-                        session, scope.brand(), signer, "attachment", unitOfWork.user(), some.stream().map(one -> new Note(one.id())).toList()));
+                        session,
+                        scope.brand(),
+                        signer,
+                        "attachment",
+                        unitOfWork.user(),
+                        some.stream().map(one -> new Note(one.id())).toList()));
                 new AttachmentRepository(session).add(some, rows.getLast());
             }
             return rows;
         });
-        return new ListOutcome.Stored(added.stream().map(FileAttachment::id).toList(), added.size(), 0, scope.isOwn() ? submissions : List.of());
+        return new ListOutcome.Stored(
+                added.stream().map(FileAttachment::id).toList(),
+                added.size(),
+                0,
+                scope.isOwn() ? submissions : List.of());
     }
 
     private FileAttachment attachment(AttachmentScope scope, AttachmentPlan.Draft draft) {
-        String name = FileArchive.withoutFolders(draft.request().name()).codePoints()
+        String name = FileArchive.withoutFolders(draft.request().name())
+                .codePoints()
                 .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE)
                 .limit(FileAttachment.NAME_CHARACTERS_MAX)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
         return new FileAttachment(
-                draft.kind(), draft.request().file(), name, draft.subject(), scope.party().id(), unitOfWork.now(), unitOfWork.newId(), unitOfWork.newId(), 0, 0);
+                draft.kind(),
+                draft.request().file(),
+                name,
+                draft.subject(),
+                scope.party().id(),
+                unitOfWork.now(),
+                unitOfWork.newId(),
+                unitOfWork.newId(),
+                0,
+                0);
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.List;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
+import java.util.List;
 
 /**
  * A file on items, a lot or a heat (docs/spec/documents.md).
@@ -44,13 +44,18 @@ public record FileAttachment(
         return switch (subject) {
             case AttachmentSubject.Items items -> document.with("items", items.name());
             case AttachmentSubject.ProductionLot lot -> document.with("lot", lot.id());
-            case AttachmentSubject.Heat heat -> document.with("heat", heat.number()).with("maker", heat.maker());
+            case AttachmentSubject.Heat heat ->
+                document.with("heat", heat.number()).with("maker", heat.maker());
         };
     }
 
     /** What only a dossier reveals. */
     public CanonicalJson details() {
-        return CanonicalJson.EMPTY.with("at", addedAt).with("by", author).with("name", name).with("salt", detailsSalt);
+        return CanonicalJson.EMPTY
+                .with("at", addedAt)
+                .with("by", author)
+                .with("name", name)
+                .with("salt", detailsSalt);
     }
 
     public boolean isPending() {

@@ -1,22 +1,21 @@
 package com.jitrace.app.supply.attachment;
 
-import jakarta.inject.Inject;
-import java.util.stream.Stream;
-import com.jitrace.app.supply.part.StoredRecord;
-import java.util.Set;
-import org.hibernate.Session;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.supply.part.ReadingRecords;
-import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.app.goods.media.MediaFile;
-import java.util.List;
 import com.jitrace.app.goods.context.FileFacts;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.spi.packfile.PackFile;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
 @ApplicationScoped
@@ -32,19 +31,33 @@ public class HeldFileQueries implements FileFacts {
     public OfItems of(PackFile rules, String ref, Run.Span items) {
         List<StoredRecord> records = records(ref, items);
         Set<String> held = held(records);
-        return new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(rules.files()), ref, items, records, record -> held.contains(certificate(record)));
+        return new HeldFiles(
+                new AttachmentRepository(session),
+                new AttachmentKinds(rules.files()),
+                ref,
+                items,
+                records,
+                record -> held.contains(certificate(record)));
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
     List<FileAttachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
-        HeldFiles all = new HeldFiles(new AttachmentRepository(session), new AttachmentKinds(List.of()), ref, items, records, record -> false);
-        return newestFirst(Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
+        HeldFiles all = new HeldFiles(
+                new AttachmentRepository(session),
+                new AttachmentKinds(List.of()),
+                ref,
+                items,
+                records,
+                record -> false);
+        return newestFirst(
+                Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
     public List<FileAttachment> provable(String ref, int index, String lotId) {
         AttachmentRepository repository = new AttachmentRepository(session);
-        return newestFirst(Stream.concat(repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
+        return newestFirst(Stream.concat(
+                        repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
     }
 
@@ -56,20 +69,28 @@ public class HeldFileQueries implements FileFacts {
     }
 
     private static List<FileAttachment> newestFirst(Stream<FileAttachment> attachments) {
-        return attachments.distinct()
-                .sorted(Comparator.comparingLong(FileAttachment::addedAt).thenComparingLong(FileAttachment::leafIndex).reversed())
+        return attachments
+                .distinct()
+                .sorted(Comparator.comparingLong(FileAttachment::addedAt)
+                        .thenComparingLong(FileAttachment::leafIndex)
+                        .reversed())
                 .toList();
     }
 
     List<StoredRecord> records(String ref, Run.Span items) {
-        return new Parts(session).records(ref, items.first(), items.last()).stream()
-                .filter(record -> !ReadingRecords.refused(session, record))
-                .toList();
+        return new Parts(session)
+                .records(ref, items.first(), items.last()).stream()
+                        .filter(record -> !ReadingRecords.refused(session, record))
+                        .toList();
     }
 
     /** The certificates of these records that are here, and not only named. */
     Set<String> held(List<StoredRecord> records) {
-        return ProductFiles.findAll(session, records.stream().map(HeldFileQueries::certificate).toList()).values().stream()
+        return ProductFiles.findAll(
+                        session,
+                        records.stream().map(HeldFileQueries::certificate).toList())
+                .values()
+                .stream()
                 .filter(MediaFile::isOfParts)
                 .map(MediaFile::hash)
                 .collect(Collectors.toSet());

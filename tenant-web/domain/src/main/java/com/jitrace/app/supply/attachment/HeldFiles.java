@@ -1,21 +1,21 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import com.jitrace.app.supply.part.StoredRecord;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
 import com.jitrace.app.goods.context.FileFacts;
-import java.util.stream.Collectors;
-import java.util.BitSet;
-import java.util.ArrayList;
-import java.util.NavigableMap;
+import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files that a brand holds for some items of a batch: on the items, their lots and their heats, and in their records. */
 final class HeldFiles implements FileFacts.OfItems {
@@ -26,7 +26,13 @@ final class HeldFiles implements FileFacts.OfItems {
     private final Map<String, List<FileAttachment>> byLot = new HashMap<>();
 
     /** @param records of these items, without those that the chain refused */
-    HeldFiles(AttachmentRepository repository, AttachmentKinds kinds, String ref, Run.Span items, List<StoredRecord> records, Predicate<StoredRecord> isCertified) {
+    HeldFiles(
+            AttachmentRepository repository,
+            AttachmentKinds kinds,
+            String ref,
+            Run.Span items,
+            List<StoredRecord> records,
+            Predicate<StoredRecord> isCertified) {
         this.repository = repository;
         this.kinds = kinds;
         attachedFrom.put(0, new ArrayList<>());
@@ -34,10 +40,13 @@ final class HeldFiles implements FileFacts.OfItems {
             AttachmentSubject.Items named = (AttachmentSubject.Items) one.subject();
             add(named.first(), named.last(), List.of(one));
         }
-        Map<AttachmentSubject, List<FileAttachment>> byHeat = repository
-                .ofHeats(records.stream().map(record -> AttachmentSubject.Heat.of(record).number()).toList())
-                .stream()
-                .collect(Collectors.groupingBy(FileAttachment::subject));
+        Map<AttachmentSubject, List<FileAttachment>> byHeat =
+                repository
+                        .ofHeats(records.stream()
+                                .map(record -> AttachmentSubject.Heat.of(record).number())
+                                .toList())
+                        .stream()
+                        .collect(Collectors.groupingBy(FileAttachment::subject));
         for (StoredRecord record : records) {
             add(record.first(), record.last(), byHeat.getOrDefault(AttachmentSubject.Heat.of(record), List.of()));
             if (isCertified.test(record)) {
@@ -60,7 +69,10 @@ final class HeldFiles implements FileFacts.OfItems {
 
     /** Those of any of these items, without their lots. */
     List<FileAttachment> attachments(Run.Span items) {
-        return Stream.concat(at(items.first()).stream(), attachedFrom.subMap(items.first(), items.last() + 1).values().stream().flatMap(List::stream))
+        return Stream.concat(
+                        at(items.first()).stream(),
+                        attachedFrom.subMap(items.first(), items.last() + 1).values().stream()
+                                .flatMap(List::stream))
                 .distinct()
                 .toList();
     }
@@ -72,7 +84,9 @@ final class HeldFiles implements FileFacts.OfItems {
     @Override
     public Set<Integer> cuts() {
         Set<Integer> cuts = new HashSet<>(attachedFrom.keySet());
-        for (int first = certified.nextSetBit(0); first >= 0; first = certified.nextSetBit(certified.nextClearBit(first))) {
+        for (int first = certified.nextSetBit(0);
+                first >= 0;
+                first = certified.nextSetBit(certified.nextClearBit(first))) {
             cuts.addAll(List.of(first, certified.nextClearBit(first)));
         }
         return cuts;

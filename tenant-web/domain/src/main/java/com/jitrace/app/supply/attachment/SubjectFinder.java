@@ -1,21 +1,21 @@
 package com.jitrace.app.supply.attachment;
 
-import java.util.TreeMap;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.supply.part.PartRecord;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import com.jitrace.app.goods.lot.Lots;
-import java.util.List;
-import com.jitrace.app.goods.code.IssuedItem;
-import java.util.HashMap;
-import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import java.util.BitSet;
-import java.util.ArrayList;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.Table;
 import com.jitrace.chain.entry.Act;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what the requests of one list name, in the brand's open database. A partner reaches only what it has made. */
 final class SubjectFinder {
@@ -52,7 +52,9 @@ final class SubjectFinder {
         this.scope = scope;
         this.items = items;
         this.queries = queries;
-        this.authorisations = scope.isOwn() ? List.of() : queries.authorisationsToMake(scope.party().id());
+        this.authorisations = scope.isOwn()
+                ? List.of()
+                : queries.authorisationsToMake(scope.party().id());
     }
 
     List<AttachmentSubject> find(AttachmentRequest request) throws NotFound {
@@ -67,8 +69,10 @@ final class SubjectFinder {
         }
         // records of parts call a supplier's heat its lot
         boolean ofSupplier = !request.supplier().isEmpty()
-                || (!scope.isOwn() && authorisations.stream().noneMatch(one -> one.acts().contains(Act.RELEASE.written())));
-        return List.of(ofSupplier ? heat("lot", request.lot(), request.supplier()) : lot(request.lot(), request.gtin()));
+                || (!scope.isOwn()
+                        && authorisations.stream().noneMatch(one -> one.acts().contains(Act.RELEASE.written())));
+        return List.of(
+                ofSupplier ? heat("lot", request.lot(), request.supplier()) : lot(request.lot(), request.gtin()));
     }
 
     private List<AttachmentSubject> items(List<String> codes) throws NotFound {
@@ -87,7 +91,9 @@ final class SubjectFinder {
         }
         List<AttachmentSubject> runs = new ArrayList<>();
         byBatch.forEach((ref, indices) -> {
-            for (int first = indices.nextSetBit(0); first >= 0; first = indices.nextSetBit(indices.nextClearBit(first))) {
+            for (int first = indices.nextSetBit(0);
+                    first >= 0;
+                    first = indices.nextSetBit(indices.nextClearBit(first))) {
                 runs.add(new AttachmentSubject.Items(ref, first, indices.nextClearBit(first) - 1));
             }
         });
@@ -96,7 +102,9 @@ final class SubjectFinder {
 
     private boolean isMadeByPartner(IssuedItem item) {
         return authorisations.stream().anyMatch(one -> one.covers(item.productId()))
-                && madeByPartner.computeIfAbsent(item.ref(), this::madeByPartner).get(item.index());
+                && madeByPartner
+                        .computeIfAbsent(item.ref(), this::madeByPartner)
+                        .get(item.index());
     }
 
     private BitSet madeByPartner(String ref) {
@@ -114,16 +122,21 @@ final class SubjectFinder {
         List<ProductionLot> lots = lotsByLabel.computeIfAbsent(label, first -> queries.lots(label)).stream()
                 .filter(lot -> gtin.isEmpty() || queries.hasGtin(lot, gtin))
                 .filter(lot -> scope.isOwn()
-                        || authorisations.stream().anyMatch(one -> one.acts().contains(Act.RELEASE.written()) && one.covers(lot.productId())))
+                        || authorisations.stream()
+                                .anyMatch(one ->
+                                        one.acts().contains(Act.RELEASE.written()) && one.covers(lot.productId())))
                 .toList();
         if (lots.size() != 1) {
-            throw lots.isEmpty() ? new NotFound("lot", "attachment.lot-unknown", label) : new NotFound("gtin", "attachment.lot-of-several", label);
+            throw lots.isEmpty()
+                    ? new NotFound("lot", "attachment.lot-unknown", label)
+                    : new NotFound("gtin", "attachment.lot-of-several", label);
         }
         return new AttachmentSubject.ProductionLot(lots.getFirst().id());
     }
 
     private AttachmentSubject heat(String field, String number, String supplier) throws NotFound {
-        AttachmentSubject.Heat heat = new AttachmentSubject.Heat(scope.isOwn() ? maker(number, supplier) : scope.party().id(), number);
+        AttachmentSubject.Heat heat = new AttachmentSubject.Heat(
+                scope.isOwn() ? maker(number, supplier) : scope.party().id(), number);
         if (heat.number().isEmpty() || heat.number().length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             throw new NotFound(field, "attachment.heat-form", PartRecord.SERIAL_CHARACTERS_MAX);
         } else if (Table.isShortened(number)) {
@@ -140,7 +153,8 @@ final class SubjectFinder {
         List<String> fitting = supplier.isEmpty()
                 ? queries.makersOfHeat(number)
                 : makers.entrySet().stream()
-                        .filter(one -> one.getKey().equals(supplier) || Lots.tidy(one.getValue()).equalsIgnoreCase(Lots.tidy(supplier)))
+                        .filter(one -> one.getKey().equals(supplier)
+                                || Lots.tidy(one.getValue()).equalsIgnoreCase(Lots.tidy(supplier)))
                         .map(Map.Entry::getKey)
                         .toList();
         if (fitting.size() != 1) {

@@ -1,27 +1,27 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.supply.part.Parts;
-import java.util.stream.Collectors;
-import com.jitrace.app.sync.readmodel.SharedJourneys;
-import java.util.Set;
-import org.hibernate.Session;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.lot.Lots;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.Partners;
-import java.util.Optional;
-import java.util.Map;
-import com.jitrace.app.goods.lot.Lots;
-import java.util.List;
-import java.util.LinkedHashMap;
-import jakarta.inject.Inject;
-import com.jitrace.app.goods.catalogue.Gtin;
-import java.time.Clock;
+import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import java.util.BitSet;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
@@ -48,22 +48,29 @@ class SubjectQueries {
     /** Those in force that let a partner register parts or release goods. */
     List<CertifiedAuthorisation> authorisationsToMake(String party) {
         return model.authorisationsOf(session, party).stream()
-                .filter(one -> one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
+                .filter(one ->
+                        one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
                 .toList();
     }
 
     /** Those of these items that the party registered or released. */
     BitSet madeBy(String party, String ref, List<Run.Span> items) {
         BitSet made = new BitSet();
-        new SharedJourneys(session).of(ref, items, Set.of()).stream()
-                .filter(journey -> journey.events().stream().anyMatch(event -> MAKING.contains(event.act()) && event.author().equals(party)))
-                .forEach(journey -> made.set(journey.run().first(), journey.run().last() + 1));
+        new SharedJourneys(session)
+                .of(ref, items, Set.of()).stream()
+                        .filter(journey -> journey.events().stream()
+                                .anyMatch(event -> MAKING.contains(event.act())
+                                        && event.author().equals(party)))
+                        .forEach(journey ->
+                                made.set(journey.run().first(), journey.run().last() + 1));
         return made;
     }
 
     /** The ids of these items' lots. */
     Set<String> lotsOf(String ref, Run.Span items) {
-        return model.runs(session, ref, items.first(), items.last()).stream().map(run -> run.state().lot()).collect(Collectors.toSet());
+        return model.runs(session, ref, items.first(), items.last()).stream()
+                .map(run -> run.state().lot())
+                .collect(Collectors.toSet());
     }
 
     List<ProductionLot> lots(String label) {
@@ -71,7 +78,8 @@ class SubjectQueries {
     }
 
     boolean hasGtin(ProductionLot lot, String typed) {
-        return catalogue.find(session, lot.productId())
+        return catalogue
+                .find(session, lot.productId())
                 .filter(product -> Gtin.read(typed).map(Gtin::value).equals(Optional.of(product.gtin())))
                 .isPresent();
     }
@@ -90,17 +98,20 @@ class SubjectQueries {
 
     /** The parties whose records of parts name this heat. */
     List<String> makersOfHeat(String number) {
-        return new Parts(session).numbered(number).stream()
-                .map(AttachmentSubject.Heat::of)
-                .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
-                .map(AttachmentSubject.Heat::maker)
-                .distinct()
-                .toList();
+        return new Parts(session)
+                .numbered(number).stream()
+                        .map(AttachmentSubject.Heat::of)
+                        .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
+                        .map(AttachmentSubject.Heat::maker)
+                        .distinct()
+                        .toList();
     }
 
     /** A party's name as the reader may know it; "" if it is unknown. */
     String name(AttachmentScope reader, String party) {
-        return reader.isOwn() && party.equals(reader.party().id()) ? reader.brandName() : partners.name(session, party).orElse("");
+        return reader.isOwn() && party.equals(reader.party().id())
+                ? reader.brandName()
+                : partners.name(session, party).orElse("");
     }
 
     String label(AttachmentSubject.ProductionLot lot) {

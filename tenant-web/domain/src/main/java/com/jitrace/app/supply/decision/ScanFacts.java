@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.decision;
 
-import java.util.Optional;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 
 /** What is known of the scanned thing at the moment of the decision. */
 public sealed interface ScanFacts {

@@ -1,24 +1,23 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.supply.attachment.FileAttachment;
-import java.util.stream.Stream;
-import com.jitrace.app.sync.document.SealedStep;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.checkpoint.Certificate;
+import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
+import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.Opening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Proves entries to one checkpoint and writes them into a dossier, with the records and documents that they name. */
@@ -59,7 +59,11 @@ class DossierWriter {
 
     /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
     MakingDossiers.Outcome write(
-            SignedIn who, List<Origin.Stretch> items, SortedSet<Long> leaves, Map<String, byte[]> ways, List<FileAttachment> attachments) {
+            SignedIn who,
+            List<Origin.Stretch> items,
+            SortedSet<Long> leaves,
+            Map<String, byte[]> ways,
+            List<FileAttachment> attachments) {
         return new OneCheckpoint(chain)
                 .prove(leaves)
                 .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways, attachments)))
@@ -67,7 +71,11 @@ class DossierWriter {
     }
 
     private MakingDossiers.Outcome pack(
-            SignedIn who, List<Origin.Stretch> items, List<EntryProof> proofs, Map<String, byte[]> ways, List<FileAttachment> attachments) {
+            SignedIn who,
+            List<Origin.Stretch> items,
+            List<EntryProof> proofs,
+            Map<String, byte[]> ways,
+            List<FileAttachment> attachments) {
         OrganisationId self = who.organisation();
         List<String> texts = new ArrayList<>(
                 proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
@@ -82,7 +90,11 @@ class DossierWriter {
                 .toList();
         opened.forEach(document -> texts.add(document.toString()));
         Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(
-                self, texts, attachments.stream().collect(Collectors.toMap(FileAttachment::file, FileAttachment::name, (first, other) -> first)));
+                self,
+                texts,
+                attachments.stream()
+                        .collect(
+                                Collectors.toMap(FileAttachment::file, FileAttachment::name, (first, other) -> first)));
         documents.ifPresent(all -> opened.stream()
                 .map(CanonicalJson::canonical)
                 .forEach(content -> all.put(Hash.over(content).hex(), ItemDossier.Document.of(content))));
@@ -107,7 +119,8 @@ class DossierWriter {
 
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
     private static List<CanonicalJson> sealedSteps(Session session, SortedSet<String> commitments) {
-        return com.jitrace.app.sync.document.Opening.read(session, commitments).stream().flatMap(opening -> SealedStep.of(opening).stream())
+        return com.jitrace.app.sync.document.Opening.read(session, commitments).stream()
+                .flatMap(opening -> SealedStep.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
     }

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.supply.attachment.AttachmentRow;
-import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.transport.ProvingWays;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.trace.Node;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Trace;
@@ -55,7 +55,12 @@ public class MakingDossiers {
 
     @Inject
     MakingDossiers(
-            UnitOfWork unitOfWork, TracingParts tracing, ToldEntries told, DossierWriter writer, ProvingWays ways, AttachmentReader attachmentReader) {
+            UnitOfWork unitOfWork,
+            TracingParts tracing,
+            ToldEntries told,
+            DossierWriter writer,
+            ProvingWays ways,
+            AttachmentReader attachmentReader) {
         this.attachmentReader = attachmentReader;
         this.ways = ways;
         this.unitOfWork = unitOfWork;

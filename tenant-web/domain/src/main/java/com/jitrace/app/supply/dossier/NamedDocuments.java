@@ -74,7 +74,8 @@ class NamedDocuments {
      *
      * @param titles of files, by their hashes
      */
-    Optional<SortedMap<String, ItemDossier.Document>> of(OrganisationId self, Collection<String> texts, Map<String, String> titles) {
+    Optional<SortedMap<String, ItemDossier.Document>> of(
+            OrganisationId self, Collection<String> texts, Map<String, String> titles) {
         Found found = databases.of(self, session -> find(session, texts));
         found.titles().putAll(titles);
         long bytes = found.documents().values().stream()

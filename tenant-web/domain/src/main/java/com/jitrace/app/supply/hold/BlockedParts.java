@@ -1,19 +1,19 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.lot.ProductionLot;
-import java.util.Optional;
 import com.jitrace.app.goods.lot.LotDays;
-import java.time.LocalDate;
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.Units;
+import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -37,7 +37,8 @@ public final class BlockedParts {
      * @param region where it is today, or "" for each item's last place
      */
     public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
-        return new PartObstacles(this, new BlockedContents(session, model, this).inside(ref, items), product, ref, now, region);
+        return new PartObstacles(
+                this, new BlockedContents(session, model, this).inside(ref, items), product, ref, now, region);
     }
 
     /** The last day of a lot, if that has passed in the region. */
@@ -46,7 +47,10 @@ public final class BlockedParts {
             return Optional.empty();
         }
         LotDays days = lotDays.computeIfAbsent(
-                lot, id -> Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::days).orElse(LotDays.NONE));
+                lot,
+                id -> Optional.ofNullable(session.find(ProductionLot.class, id))
+                        .map(ProductionLot::days)
+                        .orElse(LotDays.NONE));
         return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
     }
 

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.hold;
 
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.time.LocalDate;
 import com.jitrace.app.sync.readmodel.ItemState;
-import java.util.HashMap;
-import java.util.EnumSet;
-import java.util.BitSet;
 import com.jitrace.app.sync.readmodel.Run;
+import java.time.LocalDate;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The one answer to "may this part be used?" for gate, bench and workshop, for some items of one batch. Each of them checks custody itself. */
 public final class PartObstacles {
@@ -33,7 +33,8 @@ public final class PartObstacles {
     private final String region;
     private final Map<Run, OfRun> runs = new HashMap<>();
 
-    PartObstacles(BlockedParts blocked, BlockedContents.Found contents, String product, String ref, long now, String region) {
+    PartObstacles(
+            BlockedParts blocked, BlockedContents.Found contents, String product, String ref, long now, String region) {
         this.blocked = blocked;
         this.contents = contents;
         this.product = product;
@@ -44,7 +45,8 @@ public final class PartObstacles {
 
     /** Empty when the item of this run may be used. */
     public Set<Obstacle> of(Run run, int index) {
-        OfRun known = runs.computeIfAbsent(run, first -> new OfRun(blocked.recalled(product, ref, run), blocked.held(ref, run)));
+        OfRun known = runs.computeIfAbsent(
+                run, first -> new OfRun(blocked.recalled(product, ref, run), blocked.held(ref, run)));
         Set<Obstacle> found = EnumSet.noneOf(Obstacle.class);
         for (Obstacle obstacle : Obstacle.values()) {
             boolean applies = switch (obstacle) {

@@ -1,13 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
-import java.util.Set;
-import com.jitrace.app.supply.hold.PartObstacles;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.ScanFacts;
-import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.hold.PartObstacles;
 import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.RecordedDeviations;
 import com.jitrace.app.supply.part.RecordedLots;
@@ -22,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -134,17 +133,15 @@ final class CertifiedParts {
                             lots.getOrDefault(index, state.lot()),
                             sender,
                             units.isEmpty() ? "" : units.getLast(),
-                            facts(
-                                    index,
-                                    state,
-                                    warnings(run, index)),
+                            facts(index, state, warnings(run, index)),
                             PartStanding.UNSEEN.and(findings.getOrDefault(index, List.of()))));
         }
 
         private ScanFacts.Warnings warnings(Run run, int index) {
             Set<PartObstacles.Obstacle> found = obstacles.of(run, index);
             return new ScanFacts.Warnings(
-                    found.contains(PartObstacles.Obstacle.RECALLED) || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
+                    found.contains(PartObstacles.Obstacle.RECALLED)
+                            || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
                     found.contains(PartObstacles.Obstacle.HELD) || found.contains(PartObstacles.Obstacle.HELD_INSIDE),
                     obstacles.expiry(run.state()),
                     List.of());

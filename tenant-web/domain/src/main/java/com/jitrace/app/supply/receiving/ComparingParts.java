@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -12,6 +11,7 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.part.Parts;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.specification.Measured;
@@ -30,7 +30,13 @@ public class ComparingParts {
      * @param picture its path on this site
      * @param values like "length 10.2 mm"
      */
-    public record PartOnRecord(String picture, String maker, String serial, String lot, List<String> values, List<AttachmentReader.ItemFile> files) {}
+    public record PartOnRecord(
+            String picture,
+            String maker,
+            String serial,
+            String lot,
+            List<String> values,
+            List<AttachmentReader.ItemFile> files) {}
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
@@ -45,7 +51,8 @@ public class ComparingParts {
             Organisations organisations,
             CodeLookup codeLookup,
             Catalogue catalogue,
-            Partners partners, AttachmentReader attachmentReader) {
+            Partners partners,
+            AttachmentReader attachmentReader) {
         this.attachmentReader = attachmentReader;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
@@ -82,7 +89,8 @@ public class ComparingParts {
                                             values(new Parts(session)
                                                     .read(stored)
                                                     .record()
-                                                    .measured()), files))
+                                                    .measured()),
+                                            files))
                                     .orElse(new PartOnRecord(picture, maker.orElse(""), "", "", List.of(), files)));
         });
     }

@@ -1,8 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.movement.Ruling;
-import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -12,7 +11,6 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
 import com.jitrace.app.sync.readmodel.ReadModel;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -52,7 +50,10 @@ class FactFinding {
 
     /** What the rules for movements say of it. Call it outside transactions. */
     Ruling judge(OrganisationId self, GateMovement movement) {
-        return organisations.ownParty(self).map(brand -> rules.judge(self, movement.by(brand))).orElse(Ruling.of(List.of()));
+        return organisations
+                .ownParty(self)
+                .map(brand -> rules.judge(self, movement.by(brand)))
+                .orElse(Ruling.of(List.of()));
     }
 
     /** Only their first refusal. */

@@ -1,11 +1,10 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.text.Translated;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -26,6 +25,7 @@ import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Goods;
@@ -59,7 +59,13 @@ public class ScanningParts {
      * @param product the names of the scanned part numbers, or ""
      * @param ruleTexts why a rule stops the part, or else the warnings and notes of the rules about an accepted one
      */
-    public record Decided(GateScan scan, List<Finding> findings, long toMeasure, boolean again, String product, List<Translated> ruleTexts)
+    public record Decided(
+            GateScan scan,
+            List<Finding> findings,
+            long toMeasure,
+            boolean again,
+            String product,
+            List<Translated> ruleTexts)
             implements Answer {
         private Decided naming(String names) {
             return new Decided(scan, findings, toMeasure, again, names, ruleTexts);
@@ -112,7 +118,9 @@ public class ScanningParts {
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
             Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
-            Ruling ofRules = seen.receipt().map(receipt -> finding.judge(who.organisation(), receipt)).orElse(Ruling.of(List.of()));
+            Ruling ofRules = seen.receipt()
+                    .map(receipt -> finding.judge(who.organisation(), receipt))
+                    .orElse(Ruling.of(List.of()));
             answers.add(unitOfWork.inDatabaseOf(
                     who.organisation(),
                     session -> DecisionLog.hold(session, gate)
@@ -228,8 +236,11 @@ public class ScanningParts {
 
     private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
         GateMemory memory = new GateMemory(session);
-        ScanRules rules =
-                new ScanRules(new GateSample(session, gate), seen.expected(), asked.scan(), !ofRules.refusals().isEmpty());
+        ScanRules rules = new ScanRules(
+                new GateSample(session, gate),
+                seen.expected(),
+                asked.scan(),
+                !ofRules.refusals().isEmpty());
         if (seen.unit().isPresent()) {
             KnownUnit unit = seen.unit().get().completed(memory, seen.height());
             return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), ofRules)
@@ -273,9 +284,16 @@ public class ScanningParts {
                 asked.self().brandParty(),
                 asked.who(),
                 new DecisionLog.Entry(kept(asked), arrival, ruling.decision(), ruling.parts(), words, ""));
-        return new Decided(scan, ruling.findings(), ruling.toMeasure(), false, "", ruling.decision().isAccepted()
-                ? ofRules.findings().stream().map(PackFinding::text).toList()
-                : refusal.map(one -> Translated.by(language -> one.sentence(Texts.in(language)))).stream().toList());
+        return new Decided(
+                scan,
+                ruling.findings(),
+                ruling.toMeasure(),
+                false,
+                "",
+                ruling.decision().isAccepted()
+                        ? ofRules.findings().stream().map(PackFinding::text).toList()
+                        : refusal.map(one -> Translated.by(language -> one.sentence(Texts.in(language)))).stream()
+                                .toList());
     }
 
     /** The text becomes part of the decision's document, which has one language. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.table.Header;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.FileArchive;
@@ -20,6 +19,7 @@ import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
+import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;

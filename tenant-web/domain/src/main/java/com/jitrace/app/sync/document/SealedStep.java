@@ -1,12 +1,12 @@
 package com.jitrace.app.sync.document;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.List;
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A step with a brand's own values, as its entry commits to it (docs/spec/documents.md). Each value is a document of its own, so that one can be
@@ -27,7 +27,8 @@ public final class SealedStep {
 
     /** Empty for a step of installed packs alone, which is committed as a whole. */
     static Optional<SealedStep> of(byte[] salt, StepDocument step) {
-        return Stream.concat(Stream.of(step.step()), step.values().keySet().stream()).anyMatch(name -> name.startsWith(OWN))
+        return Stream.concat(Stream.of(step.step()), step.values().keySet().stream())
+                        .anyMatch(name -> name.startsWith(OWN))
                 ? Optional.of(new SealedStep(salt, step))
                 : Optional.empty();
     }
@@ -38,15 +39,22 @@ public final class SealedStep {
 
     /** What the entry's {@code doc} is the SHA-256 of. It is filled up, so that it does not tell how many values there are. */
     public CanonicalJson list() {
-        List<String> hashes = new ArrayList<>(values().stream().map(value -> Hash.over(value.canonical()).hex()).toList());
+        List<String> hashes = new ArrayList<>(values().stream()
+                .map(value -> Hash.over(value.canonical()).hex())
+                .toList());
         while (hashes.isEmpty() || hashes.size() % HASHES_MULTIPLE != 0) {
             hashes.add(derived("#" + hashes.size()));
         }
-        return CanonicalJson.EMPTY.with("t", "step").with("sealed", hashes.stream().sorted().toList());
+        return CanonicalJson.EMPTY
+                .with("t", "step")
+                .with("sealed", hashes.stream().sorted().toList());
     }
 
     public List<CanonicalJson> values() {
-        return step.values().keySet().stream().sorted().flatMap(name -> value(name).stream()).toList();
+        return step.values().keySet().stream()
+                .sorted()
+                .flatMap(name -> value(name).stream())
+                .toList();
     }
 
     /** @param name {@code pack.attribute} */
@@ -60,6 +68,10 @@ public final class SealedStep {
     }
 
     private String derived(String name) {
-        return Hash.over("jitrace/v1/step-salt\n".getBytes(StandardCharsets.UTF_8), salt, name.getBytes(StandardCharsets.UTF_8)).hex();
+        return Hash.over(
+                        "jitrace/v1/step-salt\n".getBytes(StandardCharsets.UTF_8),
+                        salt,
+                        name.getBytes(StandardCharsets.UTF_8))
+                .hex();
     }
 }

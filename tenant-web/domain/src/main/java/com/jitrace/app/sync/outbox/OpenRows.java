@@ -116,7 +116,9 @@ record OpenRows(Session session) {
         return Sql.of(
                         "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE ? AND " + IS_OPEN
                                 + " AND party_id = ? ORDER BY id",
-                        withSales ? Sql.of("open_item >= ?", NO_SINGLE_ITEM) : Sql.of("open_item = ? AND sold_ref = ''", NO_SINGLE_ITEM),
+                        withSales
+                                ? Sql.of("open_item >= ?", NO_SINGLE_ITEM)
+                                : Sql.of("open_item = ? AND sold_ref = ''", NO_SINGLE_ITEM),
                         partyId)
                 .list(session, Unparsed.class);
     }

@@ -196,9 +196,10 @@ public class Outbox {
 
     /** The statements of all of a party's decisions that are not certified yet, oldest first. Sales can be many. */
     public List<Statement> openOf(Session session, String partyId, boolean withSales) {
-        return new OpenRows(session).ofParty(partyId, withSales).stream()
-                .flatMap(row -> parsed.get(row).statements().stream())
-                .toList();
+        return new OpenRows(session)
+                .ofParty(partyId, withSales).stream()
+                        .flatMap(row -> parsed.get(row).statements().stream())
+                        .toList();
     }
 
     /** The packings that are not certified yet. */

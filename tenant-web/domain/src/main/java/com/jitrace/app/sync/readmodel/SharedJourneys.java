@@ -1,10 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.BitSet;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Divides items into neighbours that have the same journey, with few queries for many items. Corrections and what they took back are left out. */
@@ -60,11 +60,14 @@ public record SharedJourneys(Session session) {
         BitSet items = new BitSet();
         steps.forEach(step -> items.set(step.first(), step.last() + 1));
         List<Run.Span> spans = new ArrayList<>();
-        for (int first = items.nextSetBit(0); first >= 0; first = items.nextSetBit(spans.getLast().last() + 1)) {
+        for (int first = items.nextSetBit(0);
+                first >= 0;
+                first = items.nextSetBit(spans.getLast().last() + 1)) {
             spans.add(new Run.Span(first, items.nextClearBit(first) - 1));
         }
         NavigableMap<Integer, SharedJourney> journeys = new TreeMap<>();
-        of(steps.getFirst().ref(), spans, cuts).forEach(journey -> journeys.put(journey.run().first(), journey));
+        of(steps.getFirst().ref(), spans, cuts)
+                .forEach(journey -> journeys.put(journey.run().first(), journey));
         return steps.stream()
                 .collect(Collectors.toMap(
                         ItemEvent::id,

@@ -1,24 +1,25 @@
 package com.jitrace.app.extension.editing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.text.Texts;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import com.jitrace.spi.packfile.RuleDefinition;
-import com.jitrace.spi.packfile.PackFileReader;
-import com.jitrace.spi.packfile.PackFileFault;
-import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.spi.packfile.Operator;
-import com.jitrace.spi.packfile.Operand;
-import com.jitrace.spi.packfile.LocalizedText;
-import java.util.List;
+
 import com.jitrace.app.text.Language;
-import com.jitrace.spi.packfile.Fact;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.Operand;
+import com.jitrace.spi.packfile.Operator;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.PackFileFault;
+import com.jitrace.spi.packfile.PackFileReader;
+import com.jitrace.spi.packfile.RuleDefinition;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a person types into the forms for rules, and what is read back. */
 class RuleFormsTest {
@@ -46,7 +47,8 @@ class RuleFormsTest {
         RuleWording wording = new RuleWording(FILE, Texts.in(Language.ENGLISH));
         Fact fact = wording.facts().find(name).orElseThrow();
 
-        assertThat(wording.operand(fact, new OperandReader(wording).read(fact, typed))).isEqualTo(shown);
+        assertThat(wording.operand(fact, new OperandReader(wording).read(fact, typed)))
+                .isEqualTo(shown);
     }
 
     @Test
@@ -56,23 +58,43 @@ class RuleFormsTest {
             RuleWording wording = new RuleWording(FILE, texts);
             for (Fact fact : wording.facts().all()) {
                 Stream.of(Operator.values()).filter(fact.type()::allows).forEach(operator -> {
-                    List<Condition> rows = Stream.concat(fact.choices().stream().map(Operand::of), Stream.of(new Operand.OfFact(fact.name())))
-                            .map(operand -> new Condition(fact.name(), operator, operator.needsOperand() ? operand : Operand.NONE))
+                    List<Condition> rows = Stream.concat(
+                                    fact.choices().stream().map(Operand::of),
+                                    Stream.of(new Operand.OfFact(fact.name())))
+                            .map(operand -> new Condition(
+                                    fact.name(), operator, operator.needsOperand() ? operand : Operand.NONE))
                             .toList();
-                    assertThat(wording.sentence(new RuleDefinition("r", RuleDefinition.PLATFORM_POINTS, rows, rows, Finding.Severity.WARN, LocalizedText.EMPTY, List.of())))
+                    assertThat(wording.sentence(new RuleDefinition(
+                                    "r",
+                                    RuleDefinition.PLATFORM_POINTS,
+                                    rows,
+                                    rows,
+                                    Finding.Severity.WARN,
+                                    LocalizedText.EMPTY,
+                                    List.of())))
                             .doesNotContain("own-rules.", "{", "final-check");
                 });
             }
             for (PackFileFault.Cause cause : PackFileFault.Cause.values()) {
-                assertThat(PackFileFaults.ofImport(new PackFileFault("", cause, List.of("1", "2"))).in(texts)).doesNotContain("own-rules.", "{");
+                assertThat(PackFileFaults.ofImport(new PackFileFault("", cause, List.of("1", "2")))
+                                .in(texts))
+                        .doesNotContain("own-rules.", "{");
             }
         }
     }
 
     @Test
     void aPartThatARuleNeedsIsNotRemoved() {
-        PackFile withRule = PackFileEdits.rule(FILE, FILE, new PackFileEdits.RuleInput(
-                        "", List.of("gate"), List.of(), List.of(new Condition("file.en10204", Operator.SET, Operand.NONE)), Finding.Severity.STOP, new Translated("", "缺少证书")))
+        PackFile withRule = PackFileEdits.rule(
+                        FILE,
+                        FILE,
+                        new PackFileEdits.RuleInput(
+                                "",
+                                List.of("gate"),
+                                List.of(),
+                                List.of(new Condition("file.en10204", Operator.SET, Operand.NONE)),
+                                Finding.Severity.STOP,
+                                new Translated("", "缺少证书")))
                 .file();
 
         assertThat(PackFileFaults.of(PackFileEdits.without(withRule, "file.en10204"), PackFile.EMPTY, false))

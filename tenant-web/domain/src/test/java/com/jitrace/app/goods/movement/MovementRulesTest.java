@@ -38,7 +38,6 @@ import com.jitrace.app.testing.TestRule;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Stock;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;

@@ -170,7 +170,9 @@ class AssemblingItemsTest {
     }
 
     private List<String> check(String code) {
-        return works.clerk(CheckingItems.class, it -> it.release(List.of(code), "").refusals()).stream()
+        return works
+                .clerk(CheckingItems.class, it -> it.release(List.of(code), "").refusals())
+                .stream()
                 .map(Refusal::code)
                 .toList();
     }

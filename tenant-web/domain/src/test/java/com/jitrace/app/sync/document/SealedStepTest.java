@@ -1,12 +1,13 @@
 package com.jitrace.app.sync.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
+import com.jitrace.chain.merkle.Hash;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.io.IOException;
-import com.jitrace.chain.merkle.Hash;
-import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
 
 class SealedStepTest {
     private static SealedStep sealed(byte[] salt, String step, Map<String, String> values) {
@@ -18,7 +19,8 @@ class SealedStepTest {
         SealedStep step = sealed(new byte[16], "x.test", Map.of("x.bar", "24"));
 
         assertThat(Files.readString(Path.of("../../docs/spec/documents.md")))
-                .contains("\n" + step.values().getFirst() + "\n" + Hash.over(step.list().canonical()).hex() + "\n");
+                .contains("\n" + step.values().getFirst() + "\n"
+                        + Hash.over(step.list().canonical()).hex() + "\n");
     }
 
     @Test
@@ -32,7 +34,9 @@ class SealedStepTest {
 
     @Test
     void aStepOfAnInstalledPackIsCommittedAsAWhole() {
-        assertThat(SealedStep.of(new byte[16], new StepDocument("ship", Map.of("food.celsius", "4")))).isEmpty();
-        assertThat(SealedStep.of(new byte[16], new StepDocument("ship", Map.of("food.celsius", "4", "x.lorry", "7")))).isPresent();
+        assertThat(SealedStep.of(new byte[16], new StepDocument("ship", Map.of("food.celsius", "4"))))
+                .isEmpty();
+        assertThat(SealedStep.of(new byte[16], new StepDocument("ship", Map.of("food.celsius", "4", "x.lorry", "7"))))
+                .isPresent();
     }
 }

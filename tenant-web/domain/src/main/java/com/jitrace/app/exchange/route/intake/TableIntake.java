@@ -1,6 +1,5 @@
 package com.jitrace.app.exchange.route.intake;
 
-import java.util.stream.Stream;
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
@@ -20,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Imports a table as the console does. The import knows a file that it has recorded, so a crash before the receipt does no harm. */
 @ApplicationScoped
@@ -38,7 +38,9 @@ class TableIntake {
     }
 
     RouteReceipt take(Route route, RouteDocument document, byte[] file) {
-        List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1)).filter(header -> !header.isBlank()).toList();
+        List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
+                .filter(header -> !header.isBlank())
+                .toList();
         ImportOutcome read =
                 importing.read(route.setting("act"), file, trade.profile().zone(), ignored);
         String staged =

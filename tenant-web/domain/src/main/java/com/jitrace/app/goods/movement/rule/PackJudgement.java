@@ -1,9 +1,7 @@
 package com.jitrace.app.goods.movement.rule;
 
-import java.util.stream.Stream;
-import com.jitrace.app.extension.OwnRules;
-import java.util.HashSet;
 import com.jitrace.app.extension.FieldSet;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
@@ -30,6 +28,7 @@ import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what packs say about the shares of one movement. */
 final class PackJudgement {
@@ -73,7 +73,12 @@ final class PackJudgement {
         for (ItemGroup group : goods.groups()) {
             for (PackItem item : group.packs()) {
                 List<PackFinding> answer = answers.computeIfAbsent(
-                        List.of(item.pack().id(), share.party().id(), name(item.pack(), share), item.context(), item.circumstances()),
+                        List.of(
+                                item.pack().id(),
+                                share.party().id(),
+                                name(item.pack(), share),
+                                item.context(),
+                                item.circumstances()),
                         first -> ask(item, share, goods.brandParty()));
                 answer.stream()
                         .filter(PackFinding::stops)
@@ -111,7 +116,9 @@ final class PackJudgement {
     }
 
     private String step(OrganisationId brand) {
-        return isBusinessStep() ? OwnRules.untagged(input.businessStep(), brand) : movement.act().written();
+        return isBusinessStep()
+                ? OwnRules.untagged(input.businessStep(), brand)
+                : movement.act().written();
     }
 
     /** The chain takes an observation from any authorised partner, so custody is checked here. */
@@ -164,12 +171,16 @@ final class PackJudgement {
 
     private Optional<BusinessStep> businessStep(BrandShare share, ItemGroup group) {
         return group.packs().stream()
-                .flatMap(item -> item.enabled().inputs().businessStep(step(share.party().tenant())).stream())
+                .flatMap(item ->
+                        item.enabled().inputs().businessStep(step(share.party().tenant())).stream())
                 .findFirst();
     }
 
     private List<PackFinding> ask(PackItem item, BrandShare share, String brandParty) {
-        if (!item.pack().isOwn() && movement.act() == Act.RELEASE && movement.procedure() == Movement.Procedure.ASSEMBLY && ReleaseRules.needValues(item.pack())) {
+        if (!item.pack().isOwn()
+                && movement.act() == Act.RELEASE
+                && movement.procedure() == Movement.Procedure.ASSEMBLY
+                && ReleaseRules.needValues(item.pack())) {
             return List.of();
         }
         OrganisationId brand = share.party().tenant();
@@ -198,8 +209,13 @@ final class PackJudgement {
         List<PackFinding> findings = movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
                 ? calls.checkStep(item, step)
                 : calls.checkStepAndRelease(item, step);
-        return hasForm && item.enabled().own().filter(own -> !own.pack().passes(step, item.context())).isPresent()
-                ? Stream.concat(Stream.of(OwnRules.NOT_PASSED), findings.stream()).toList()
+        return hasForm
+                        && item.enabled()
+                                .own()
+                                .filter(own -> !own.pack().passes(step, item.context()))
+                                .isPresent()
+                ? Stream.concat(Stream.of(OwnRules.NOT_PASSED), findings.stream())
+                        .toList()
                 : findings;
     }
 

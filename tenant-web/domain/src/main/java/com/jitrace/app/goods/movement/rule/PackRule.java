@@ -1,10 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.extension.OwnRules;
-import java.util.Optional;
 import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.EnabledPacks;
-import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.goods.code.CodeLookup;
@@ -19,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Asks the packs that the goods' brands have switched on, and their own rules. They cannot stop what mends a record or brings goods back to their brand by its order. */
@@ -67,7 +66,11 @@ class PackRule implements MovementRule {
             BrandPacks brand = packs.of(share.party().tenant());
             brand.missing().stream().filter(PackChoice::stopOnFailure).forEach(judgement::refuseFor);
             Optional<OwnRules> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
-            judgement.add(share, brand.enabled().isEmpty() && own.isEmpty() ? PlannedGoods.Found.NONE : goods.of(self, movement, share, own));
+            judgement.add(
+                    share,
+                    brand.enabled().isEmpty() && own.isEmpty()
+                            ? PlannedGoods.Found.NONE
+                            : goods.of(self, movement, share, own));
         }
         return judgement.ruling();
     }

@@ -1,43 +1,43 @@
 package com.jitrace.app.goods.movement.rule;
 
-import java.util.Set;
-import com.jitrace.app.goods.expected.ItemLists;
-import java.util.HashSet;
-import com.jitrace.app.goods.expected.ExpectedGoods;
-import java.util.ArrayList;
-import com.jitrace.spi.BusinessStep;
-import com.jitrace.chain.entry.Unpack;
-import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Movement;
-import com.jitrace.app.sync.projection.AwaitingProjection;
-import java.util.stream.Stream;
-import com.jitrace.app.sync.document.StepDocument;
-import org.hibernate.Session;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.spi.ProcessStep;
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.chain.entry.ItemName;
-import com.jitrace.app.goods.expected.ItemMap;
-import java.time.Instant;
-import jakarta.inject.Inject;
-import java.util.HashMap;
+import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
-import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.chain.entry.BatchItems;
-import jakarta.enterprise.context.ApplicationScoped;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.projection.AwaitingProjection;
 import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Building;
 import com.jitrace.chain.entry.Event;
 import com.jitrace.chain.entry.Goods;
-import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Observe;
-import com.jitrace.chain.entry.Building;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Unpack;
+import com.jitrace.spi.BusinessStep;
+import com.jitrace.spi.ProcessStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Finds the organisation's steps that are not final yet, so that a brand's own rules know of a test that failed a moment ago. */
 @ApplicationScoped
@@ -48,7 +48,8 @@ class PendingStepQueries {
     private final AwaitingProjection projection;
 
     @Inject
-    PendingStepQueries(Databases databases, Outbox outbox, ExpectedGoodsReader expected, AwaitingProjection projection) {
+    PendingStepQueries(
+            Databases databases, Outbox outbox, ExpectedGoodsReader expected, AwaitingProjection projection) {
         this.databases = databases;
         this.outbox = outbox;
         this.expected = expected;
@@ -65,13 +66,21 @@ class PendingStepQueries {
                     .map(Event.class::cast)
                     .toList();
             List<Event> relevant = events.stream()
-                    .filter(event -> event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
+                    .filter(event ->
+                            event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
                     .toList();
             Map<String, StepDocument> documents = new HashMap<>();
-            Opening.read(session, relevant.stream().flatMap(event -> event.details().doc().stream()).distinct().toList())
-                    .forEach(opening -> StepDocument.of(opening).ifPresent(document -> documents.put(opening.commitment(), document)));
+            Opening.read(
+                            session,
+                            relevant.stream()
+                                    .flatMap(event -> event.details().doc().stream())
+                                    .distinct()
+                                    .toList())
+                    .forEach(opening -> StepDocument.of(opening)
+                            .ifPresent(document -> documents.put(opening.commitment(), document)));
             for (Event event : relevant) {
-                StepDocument document = event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
+                StepDocument document =
+                        event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
                 names(session, event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
@@ -81,7 +90,10 @@ class PendingStepQueries {
                             author,
                             Optional.empty(),
                             rules.description().stepValues(document));
-                    steps.change(items, earlier -> Stream.concat(earlier.stream(), Stream.of(step)).toList());
+                    steps.change(
+                            items,
+                            earlier -> Stream.concat(earlier.stream(), Stream.of(step))
+                                    .toList());
                 });
             }
             return steps;
@@ -94,12 +106,15 @@ class PendingStepQueries {
     }
 
     /** The items of an entry by the name of their step. */
-    private Map<String, List<BatchItems>> names(Session session, Event event, StepDocument document, OwnRules rules, List<Event> pending) {
+    private Map<String, List<BatchItems>> names(
+            Session session, Event event, StepDocument document, OwnRules rules, List<Event> pending) {
         if (event instanceof Building building) {
             ItemName item = building.item();
             return Map.of(
-                    event.type(), List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
-                    event.act() == Act.ASSEMBLE ? "build-in" : "take-out", building.parts().items());
+                    event.type(),
+                    List.of(new BatchItems(item.batch(), Ranges.of(item.index(), item.index()))),
+                    event.act() == Act.ASSEMBLE ? "build-in" : "take-out",
+                    building.parts().items());
         }
         if (event instanceof Packing packing) {
             return Map.of(event.type(), items(session, packing.contents(), pending));
@@ -109,7 +124,10 @@ class PendingStepQueries {
                 case Goods.OfUnit unit -> new Packing.Contents(List.of(), List.of(unit.unit()));
             };
             return Map.of(
-                    rules.description().businessStep(document.step()).map(BusinessStep::id).orElse(event.type()),
+                    rules.description()
+                            .businessStep(document.step())
+                            .map(BusinessStep::id)
+                            .orElse(event.type()),
                     items(session, goods, pending));
         }
         return Map.of();

@@ -1,18 +1,10 @@
 package com.jitrace.app.goods.movement.rule;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import com.jitrace.chain.entry.Ranges;
-import com.jitrace.spi.ProcessStep;
 import com.jitrace.app.extension.OwnRules;
-import java.util.Optional;
-import com.jitrace.app.goods.context.ItemSteps;
-import com.jitrace.spi.packfile.Fact;
-import com.jitrace.spi.Circumstances;
-import com.jitrace.chain.entry.Act;
 import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContexts;
 import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.ItemSteps;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.Movement;
@@ -25,7 +17,12 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.packfile.Fact;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -33,7 +30,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the goods of a planned movement as their brand's packs see them. */
 @ApplicationScoped
@@ -101,9 +101,7 @@ class PlannedGoods {
                     movement.where().map(PlaceInput::region).orElse(""),
                     key.lot());
             List<Run.Span> spans = Run.Span.of(ItemLists.joined(some.stream()).getFirst());
-            databases
-                    .read(brand, session -> contexts.of(session, query.withOwn(own), key.ref(), spans))
-                    .stream()
+            databases.read(brand, session -> contexts.of(session, query.withOwn(own), key.ref(), spans)).stream()
                     .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
         });
@@ -121,7 +119,10 @@ class PlannedGoods {
 
     /** Divides a group where its pending steps differ. Installed packs are promised final steps only. */
     private static Stream<ItemGroup> asked(
-            ItemGroup group, ItemMap<List<ProcessStep>> notFinal, Circumstances.Checkpoint checkpoint, Set<String> markets) {
+            ItemGroup group,
+            ItemMap<List<ProcessStep>> notFinal,
+            Circumstances.Checkpoint checkpoint,
+            Set<String> markets) {
         Run run = group.run();
         return notFinal.of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
                 .map(part -> new ItemGroup(

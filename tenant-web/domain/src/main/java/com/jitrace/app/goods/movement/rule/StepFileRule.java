@@ -1,23 +1,23 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.extension.PackField;
+import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.Translated;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.app.extension.PackField;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.util.Optional;
-import com.jitrace.app.goods.movement.MovementRule;
-import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.app.extension.EnabledPacks;
-import java.util.ArrayList;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.extension.OwnRules;
-import com.jitrace.chain.entry.Act;
 
 /** Refuses a step that names a file which its author has not uploaded. A value that is no hash is refused by its field. */
 @ApplicationScoped
@@ -50,10 +50,11 @@ class StepFileRule implements MovementRule {
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         List<Refusal> refusals = new ArrayList<>();
-        new TreeMap<>(movement.input().values()).forEach((name, value) -> fileField(movement, name)
-                .filter(field -> Hash.isHex(value.strip()) && !isUploaded(self, value.strip()))
-                .ifPresent(field -> refusals.add(
-                        new Refusal("", "packs.file-missing").withArguments(Translated.by(language -> field.label(language.locale()))))));
+        new TreeMap<>(movement.input().values())
+                .forEach((name, value) -> fileField(movement, name)
+                        .filter(field -> Hash.isHex(value.strip()) && !isUploaded(self, value.strip()))
+                        .ifPresent(field -> refusals.add(new Refusal("", "packs.file-missing")
+                                .withArguments(Translated.by(language -> field.label(language.locale()))))));
         return refusals;
     }
 
