@@ -1,15 +1,15 @@
 package com.jitrace.acceptance;
 
-import com.jitrace.launcher.process.Deadline;
 import com.jitrace.acceptance.load.Tills;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
-import java.util.stream.IntStream;
+import com.jitrace.launcher.process.Deadline;
+import com.jitrace.rules.Ratio;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
-import com.jitrace.rules.Ratio;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Measures single sales by REST with 100 own rules that are all asked at a sale, in turns with sales without rules. */
 @Tag("benchmark")
@@ -30,13 +30,20 @@ class OwnRulesLoadIT {
 
     @Test
     void aHundredRulesCostASaleLittle() throws IOException, InterruptedException {
-        String rules = FILE.formatted(IntStream.range(0, 100).mapToObj(RULE::formatted).collect(Collectors.joining(",")));
+        String rules =
+                FILE.formatted(IntStream.range(0, 100).mapToObj(RULE::formatted).collect(Collectors.joining(",")));
         String none = FILE.formatted("");
         try (MeasuredProduct product = new MeasuredProduct(Running.newHome("rules"))) {
             Client brand = Client.of(product.url(), "brand-admin");
             publish(brand, none);
             MeasuredShop shop = new MeasuredShop(new IssuedCodes(product.url())
-                    .inStock(STOCK, ranges -> IssuedCodes.recordAll(brand, "steps", ranges, ",\"step\":\"x.test\",\"attributes\":{\"x.bar\":\"100\"}}")));
+                    .inStock(
+                            STOCK,
+                            ranges -> IssuedCodes.recordAll(
+                                    brand,
+                                    "steps",
+                                    ranges,
+                                    ",\"step\":\"x.test\",\"attributes\":{\"x.bar\":\"100\"}}")));
             publish(brand, rules);
             shop.tills(product).sell(SalesLoadIT.WARM_UP_TILLS, 1, WARM_UP);
             double with = 0;
@@ -59,14 +66,17 @@ class OwnRulesLoadIT {
     }
 
     /** Of server and database, until the sales are final and reviewed. */
-    private static double millisForASale(String name, MeasuredProduct product, MeasuredShop shop) throws InterruptedException {
+    private static double millisForASale(String name, MeasuredProduct product, MeasuredShop shop)
+            throws InterruptedException {
         awaitReview(product);
         double before = product.seconds();
         List<Tills.Sale> sales = shop.tills(product).sell(TILLS, 1, ROUND);
         shop.awaitShown(Client.of(product.url(), "distributor"), sales.getLast());
         awaitReview(product);
         double millis = (product.seconds() - before) * 1e3 / sales.size();
-        MeasuredProduct.say("sales, %s: %.0f/s accepted, %.2f ms of processor time each", name, (double) sales.size() / ROUND.toSeconds(), millis);
+        MeasuredProduct.say(
+                "sales, %s: %.0f/s accepted, %.2f ms of processor time each",
+                name, (double) sales.size() / ROUND.toSeconds(), millis);
         return millis;
     }
 

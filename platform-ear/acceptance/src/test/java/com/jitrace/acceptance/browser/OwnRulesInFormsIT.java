@@ -1,11 +1,11 @@
 package com.jitrace.acceptance.browser;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.io.IOException;
-import java.util.function.Consumer;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Two companies make their own steps and rules, each in an empty installation, without REST and without a restart. */
 @Tag("deep-app")

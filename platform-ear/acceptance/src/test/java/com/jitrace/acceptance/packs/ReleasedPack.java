@@ -1,19 +1,20 @@
 package com.jitrace.acceptance.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Stream;
+
+import com.jitrace.rules.OutsideData;
+import com.jitrace.spi.IndustryPack;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.FileSystems;
-import java.nio.file.FileSystem;
-import java.net.URI;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import com.jitrace.spi.IndustryPack;
-import com.jitrace.rules.OutsideData;
 
 /** The classes of a shipped pack as the last release had them. */
 final class ReleasedPack {
@@ -29,7 +30,10 @@ final class ReleasedPack {
         }
         Path archive = work.resolve("sources.zip");
         Process git = new ProcessBuilder(
-                        "git", "archive", "--output=" + archive, RELEASE + ":customization-plugins/" + pack + "-pack/src/main")
+                        "git",
+                        "archive",
+                        "--output=" + archive,
+                        RELEASE + ":customization-plugins/" + pack + "-pack/src/main")
                 .directory(Path.of("../..").toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -48,18 +52,33 @@ final class ReleasedPack {
             run(
                     "javac",
                     Stream.concat(
-                            Stream.of("-proc:none", "-encoding", "UTF-8", "-d", classes.toString(), "-cp", interfaceClasses()),
-                            files.map(Path::toString).filter(file -> file.matches(".*(?<!Extension|package-info)\\.java"))));
+                            Stream.of(
+                                    "-proc:none",
+                                    "-encoding",
+                                    "UTF-8",
+                                    "-d",
+                                    classes.toString(),
+                                    "-cp",
+                                    interfaceClasses()),
+                            files.map(Path::toString)
+                                    .filter(file -> file.matches(".*(?<!Extension|package-info)\\.java"))));
         }
         return List.of(classes, work.resolve("resources"));
     }
 
     private static String interfaceClasses() {
-        return Path.of(URI.create(IndustryPack.class.getProtectionDomain().getCodeSource().getLocation().toString())).toString();
+        return Path.of(URI.create(IndustryPack.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toString()))
+                .toString();
     }
 
     private static void run(String tool, Stream<String> arguments) {
-        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments.toArray(String[]::new)))
+        assertThat(ToolProvider.findFirst(tool)
+                        .orElseThrow()
+                        .run(System.out, System.err, arguments.toArray(String[]::new)))
                 .as(tool)
                 .isZero();
     }

@@ -1,10 +1,7 @@
 package com.jitrace.acceptance.packs;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.rules.OutsideData;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.Finding;
@@ -21,12 +18,14 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,7 +48,8 @@ class ReleasedPacksTest {
 
     @ParameterizedTest
     @MethodSource("com.jitrace.acceptance.packs.ShippedPacks#all")
-    void itAgreesWithItsReleasedJar(IndustryPack pack, @TempDir Path work) throws IOException, InterruptedException, ReflectiveOperationException {
+    void itAgreesWithItsReleasedJar(IndustryPack pack, @TempDir Path work)
+            throws IOException, InterruptedException, ReflectiveOperationException {
         List<URL> classPath = new ArrayList<>();
         for (Path entry : ReleasedPack.classPath(pack.id(), work)) {
             classPath.add(entry.toUri().toURL());

@@ -1,17 +1,17 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.supply.attachment.FileAttachment;
-import java.util.stream.Stream;
-import org.hibernate.Session;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.context.RecordedStepQueries;
 import com.jitrace.app.goods.media.ProductFiles;
-import java.util.Optional;
-import java.util.List;
-import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.attachment.HeldFileQueries;
-import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
 public record PageFactQueries(Session session, OwnRules rules) {
@@ -35,13 +35,19 @@ public record PageFactQueries(Session session, OwnRules rules) {
                                 .filter(one -> one.kind().equals(fact.key()))
                                 .limit(FILES_MAX)
                                 .flatMap(one -> attached(fact, one, folder).stream())
-                        : rules.file().step(fact.step()).flatMap(steps::last).flatMap(step -> ofStep(fact, step, folder)).stream())
+                        : rules
+                                .file()
+                                .step(fact.step())
+                                .flatMap(steps::last)
+                                .flatMap(step -> ofStep(fact, step, folder))
+                                .stream())
                 .toList();
     }
 
     /** Whether consumers may know which of the brand's own steps this is. */
     public static boolean showsStep(OwnRules rules, String name) {
-        return listed(rules).anyMatch(fact -> rules.description().qualified(fact.step()).equals(name));
+        return listed(rules)
+                .anyMatch(fact -> rules.description().qualified(fact.step()).equals(name));
     }
 
     private static Stream<Fact> listed(OwnRules rules) {
@@ -53,25 +59,36 @@ public record PageFactQueries(Session session, OwnRules rules) {
     private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
         return file(attachment.file(), folder, new HeldFileQueries(session).isOfOneItem(attachment))
                 .map(file -> new PageFact(
-                        rules, fact, attachment.file(), attachment.leafIndex(), List.of(attachment.document().toString()), Optional.of(file)));
+                        rules,
+                        fact,
+                        attachment.file(),
+                        attachment.leafIndex(),
+                        List.of(attachment.document().toString()),
+                        Optional.of(file)));
     }
 
     private Optional<PageFact> ofStep(Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
         ItemEvent event = step.event();
         boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
-        return step.values().flatMap(sealed -> sealed.value(rules.description().qualified(fact.key()))
-                .map(value -> new PageFact(
-                        rules,
-                        fact,
-                        value.text("value"),
-                        event.leafIndex(),
-                        List.of(sealed.list().toString(), value.toString()),
-                        isFile ? file(value.text("value"), folder, false) : Optional.empty()))
-                .filter(found -> found.file().isPresent() == isFile));
+        return step.values()
+                .flatMap(sealedStep -> sealedStep
+                        .value(rules.description().qualified(fact.key()))
+                        .map(value -> new PageFact(
+                                rules,
+                                fact,
+                                value.text("value"),
+                                event.leafIndex(),
+                                List.of(sealedStep.list().toString(), value.toString()),
+                                isFile ? file(value.text("value"), folder, false) : Optional.empty()))
+                        .filter(found -> found.file().isPresent() == isFile));
     }
 
     private Optional<PageFact.File> file(String hash, String folder, boolean isOfOneItem) {
         return Optional.ofNullable(ProductFiles.findAll(session, List.of(hash)).get(hash))
-                .map(file -> new PageFact.File(file.kind(), file.bytes(), folder + hash + "." + file.kind().ending(), isOfOneItem));
+                .map(file -> new PageFact.File(
+                        file.kind(),
+                        file.bytes(),
+                        folder + hash + "." + file.kind().ending(),
+                        isOfOneItem));
     }
 }

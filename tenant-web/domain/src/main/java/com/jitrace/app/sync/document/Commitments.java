@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.document;
 
-import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -35,7 +35,7 @@ public class Commitments {
         random.nextBytes(salt);
         String commitment = StepDocument.of(value)
                 .flatMap(step -> SealedStep.of(salt, step))
-                .map(sealed -> Hash.over(sealed.list().canonical()))
+                .map(sealedStep -> Hash.over(sealedStep.list().canonical()))
                 .orElseGet(() -> new com.jitrace.chain.merkle.Opening(salt, value.canonical()).commitment())
                 .hex();
         return new Opening(commitment, salt, value.toString(), clock.millis());

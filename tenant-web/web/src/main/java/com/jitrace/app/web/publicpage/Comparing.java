@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Guides a consumer through the comparison of an item with the brand's pictures and signs, with two links at each step. The answers are neither sent
@@ -25,7 +25,8 @@ public final class Comparing {
 
     /** Those of the item itself come first. */
     private List<ItemPage.Shown> pictures() {
-        return Stream.concat(page.itemPictures().stream(), page.pictures().stream()).toList();
+        return Stream.concat(page.itemPictures().stream(), page.pictures().stream())
+                .toList();
     }
 
     public int total() {
@@ -45,9 +46,7 @@ public final class Comparing {
 
     /** The picture of this step, if it has one. */
     public List<ItemPage.Shown> picture() {
-        return step() >= 1 && step() <= pictures().size()
-                ? List.of(pictures().get(step() - 1))
-                : List.of();
+        return step() >= 1 && step() <= pictures().size() ? List.of(pictures().get(step() - 1)) : List.of();
     }
 
     /** What the consumer should look at in this step. */

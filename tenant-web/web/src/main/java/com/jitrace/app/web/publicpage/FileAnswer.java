@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.goods.media.Content;
 import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.kind.Kind;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PlaceWording;
 import com.jitrace.app.consumer.verification.Samples;
@@ -223,7 +223,8 @@ public final class ItemPage {
     public List<Shown> itemPictures() {
         return itemFacts().stream()
                 .filter(PageFact::isPictureOfItem)
-                .flatMap(fact -> fact.file().stream().map(file -> new Shown(file.address(), file.address(), fact.label(text))))
+                .flatMap(fact ->
+                        fact.file().stream().map(file -> new Shown(file.address(), file.address(), fact.label(text))))
                 .toList();
     }
 

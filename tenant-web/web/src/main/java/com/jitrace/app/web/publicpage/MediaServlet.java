@@ -32,7 +32,8 @@ public class MediaServlet extends HttpServlet {
     private static final Pattern PATH =
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9a-f]{64})(?:(-640)?\\.(jpg)|\\.(pdf|mp4|webm))");
 
-    private static final Pattern OF_ITEM = Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
+    private static final Pattern OF_ITEM =
+            Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
 
     private final transient PageFileService pageFiles;
     private final transient BatchOwners batchOwners;
@@ -67,12 +68,15 @@ public class MediaServlet extends HttpServlet {
     }
 
     private boolean isItemFileGiven(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Matcher path = OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
+        Matcher path =
+                OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
         Optional<OrganisationId> brand = path.matches() ? batchOwners.owner(path.group(1)) : Optional.empty();
-        Optional<MediaFile> file = brand.flatMap(owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
+        Optional<MediaFile> file = brand.flatMap(
+                        owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), files.content(brand.orElseThrow(), file.get()), "private, no-cache").give(request, response);
+            new FileAnswer(file.get(), files.content(brand.orElseThrow(), file.get()), "private, no-cache")
+                    .give(request, response);
         }
         return file.isPresent();
     }

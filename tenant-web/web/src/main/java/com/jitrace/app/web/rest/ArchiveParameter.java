@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest;
 
-import org.jspecify.annotations.Nullable;
-import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.organisation.importing.ImportOptions;
 import jakarta.ws.rs.QueryParam;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /** The parameter by which a sheet gets the ZIP file whose files its cells name. */
 public class ArchiveParameter {

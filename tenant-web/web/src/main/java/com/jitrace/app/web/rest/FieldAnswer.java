@@ -18,7 +18,9 @@ public record FieldAnswer(
         Optional<String> unit,
         Optional<String> help,
         List<FieldChoice> choices,
-        @Schema(description = "Present if its value is the SHA-256 from POST /partfiles") Optional<Boolean> file) {
+
+        @Schema(description = "Present if its value is the SHA-256 from POST /partfiles")
+        Optional<Boolean> file) {
     public record FieldChoice(String value, String label) {}
 
     public static List<FieldAnswer> of(List<PackField> fields, Language language) {
@@ -35,6 +37,7 @@ public record FieldAnswer(
                 field.help(language),
                 field.choices().stream()
                         .map(choice -> new FieldChoice(choice, field.format(choice, language)))
-                        .toList(), Optional.of(field.isFile()).filter(isFile -> isFile));
+                        .toList(),
+                Optional.of(field.isFile()).filter(isFile -> isFile));
     }
 }

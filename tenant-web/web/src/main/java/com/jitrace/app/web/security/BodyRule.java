@@ -1,11 +1,11 @@
 package com.jitrace.app.web.security;
 
-import java.util.Set;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The limit for a request's body in bytes, depending on its page or its {@link BodyLimit}. A larger Content-Length is refused unread; a body without one is cut off by {@link
@@ -21,8 +21,11 @@ final class BodyRule implements Rule {
     static final long DEFAULT_BYTES_MAX = 64L << 10;
 
     /** These pages take a video or a ZIP file. */
-    private static final Set<String> WITH_LARGE_FILES =
-            Set.of("/console/product.xhtml", "/console/attachments.xhtml", "/console/import.xhtml", "/console/partrecords.xhtml");
+    private static final Set<String> WITH_LARGE_FILES = Set.of(
+            "/console/product.xhtml",
+            "/console/attachments.xhtml",
+            "/console/import.xhtml",
+            "/console/partrecords.xhtml");
 
     private final RestOperations operations;
 

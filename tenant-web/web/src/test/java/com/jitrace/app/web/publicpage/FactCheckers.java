@@ -1,21 +1,21 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.testing.TestApplication;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.consumer.verification.Proving;
-import java.nio.file.Path;
-import java.util.List;
-import jakarta.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import com.jitrace.app.consumer.checker.CheckerFiles;
-import java.util.ArrayList;
+import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
-import jakarta.json.Json;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import com.jitrace.chain.cli.Checker;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs the checkers for Java and, where it is installed, for Node.js on an answer. */
 final class FactCheckers {
@@ -33,13 +33,17 @@ final class FactCheckers {
                         .add("succession", ApiClient.VISITOR.read("/chain/succession"))
                         .build()
                         .toString());
-        List<String> words = List.of(saved.toString(), "--chain", TestApplication.running().the(Proving.class).chainId());
+        List<String> words = List.of(
+                saved.toString(),
+                "--chain",
+                TestApplication.running().the(Proving.class).chainId());
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         int exit = Checker.run(words, new PrintStream(printed, true, StandardCharsets.UTF_8));
         List<String> said = new ArrayList<>(List.of(exit + " " + printed.toString(StandardCharsets.UTF_8)));
         if (ReleasedCheckers.hasNode()) {
             Path program = Files.write(Files.createTempFile(folder, "checker", ".mjs"), CheckerFiles.program());
-            Process node = new ProcessBuilder(Stream.concat(Stream.of("node", program.toString()), words.stream()).toList())
+            Process node = new ProcessBuilder(Stream.concat(Stream.of("node", program.toString()), words.stream())
+                            .toList())
                     .redirectErrorStream(true)
                     .start();
             String text = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,40 +1,41 @@
 package com.jitrace.app.web.publicpage;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestRules;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.web.testing.SampleFiles;
-import com.jitrace.app.web.testing.Reply;
-import com.jitrace.app.sync.outbox.Outbox;
-import java.util.Optional;
-import com.jitrace.chain.proof.LooseJsonReader;
-import java.util.List;
-import jakarta.json.JsonObject;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.jitrace.app.json.JsonFactory;
-import jakarta.json.JsonArrayBuilder;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Outcome;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.proof.FactCheck;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.chain.gateway.ChainGateway;
-import com.jitrace.chain.entry.CanonicalJson;
-import org.junit.jupiter.api.BeforeEach;
-import com.jitrace.app.web.testing.Batch;
-import java.util.ArrayList;
-import com.jitrace.app.web.testing.ApiClient;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.testing.Body;
+import com.jitrace.chain.proof.LooseJsonReader;
 import jakarta.json.Json;
-import com.jitrace.chain.entry.Note;
-import com.jitrace.chain.gateway.Outcome;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A tea grower shows a tasting's result and report, a certificate of the lot, and a picture of each tin. */
 class ItemFactsIT {
@@ -48,7 +49,8 @@ class ItemFactsIT {
     private final Batch tins = BRAND.issued(BRAND.product("Tin"), 3);
     private final byte[] report = SampleFiles.document("report " + tins.ref());
     private final String secret = SampleFiles.upload(BRAND.user, SampleFiles.document("secret " + tins.ref()));
-    private final String picture = SampleFiles.upload(BRAND.user, SampleFiles.picture(0x336633 + 8 * PHOTOGRAPHED.incrementAndGet()));
+    private final String picture =
+            SampleFiles.upload(BRAND.user, SampleFiles.picture(0x336633 + 8 * PHOTOGRAPHED.incrementAndGet()));
     private final String otherPicture = SampleFiles.upload(BRAND.user, SampleFiles.picture(0xcc3333));
 
     private static void show(String page) {
@@ -66,11 +68,18 @@ class ItemFactsIT {
     }
 
     private static void attach(String kind, String hash, Body subject) {
-        BRAND.user.post("attachments", subject.and("kind", kind).and("sha256", hash).and("name", "from-Wang.jpg")).expect(200);
+        BRAND.user
+                .post(
+                        "attachments",
+                        subject.and("kind", kind).and("sha256", hash).and("name", "from-Wang.jpg"))
+                .expect(200);
     }
 
     private void taste(Body goods, String score) {
-        Body values = Body.of("x.score", score).and("x.taster", "Mrs Li").and("x.report", SampleFiles.upload(BRAND.user, report)).and("x.notes", secret);
+        Body values = Body.of("x.score", score)
+                .and("x.taster", "Mrs Li")
+                .and("x.report", SampleFiles.upload(BRAND.user, report))
+                .and("x.notes", secret);
         BRAND.user.record("steps", goods.and("step", "x.tasting").and("attributes", values));
     }
 
@@ -85,7 +94,10 @@ class ItemFactsIT {
         taste(tins.items(2, 2), "62");
         attach("picture", picture, Body.codes(tins.code(0)));
         attach("picture", otherPicture, Body.codes(tins.code(2)));
-        attach("organic", SampleFiles.upload(BRAND.user, SampleFiles.document("organic")), Body.of("lot", "A" + tins.ref()));
+        attach(
+                "organic",
+                SampleFiles.upload(BRAND.user, SampleFiles.document("organic")),
+                Body.of("lot", "A" + tins.ref()));
         attach("invoice", secret, Body.codes(tins.code(0)));
         APPLICATION.settleAndPublish();
         APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
@@ -97,12 +109,17 @@ class ItemFactsIT {
         return !verdict.containsKey("facts")
                 ? List.of()
                 : Reply.rows(verdict, "facts").stream()
-                        .map(fact -> fact.getString("name") + (fact.containsKey("address") ? "" : "=" + fact.getString("value")))
+                        .map(fact -> fact.getString("name")
+                                + (fact.containsKey("address") ? "" : "=" + fact.getString("value")))
                         .toList();
     }
 
     private String page(int index, String query) {
-        return ApiClient.VISITOR.with("Accept", "text/html").get("/01/" + tins.gtin() + "/21/" + tins.code(index) + "?" + query).expect(200).text();
+        return ApiClient.VISITOR
+                .with("Accept", "text/html")
+                .get("/01/" + tins.gtin() + "/21/" + tins.code(index) + "?" + query)
+                .expect(200)
+                .text();
     }
 
     private Reply file(int index, String hash, String ending) {
@@ -111,12 +128,23 @@ class ItemFactsIT {
 
     @Test
     void eachItemShowsItsOwnNewestResultAndFiles() {
-        assertThat(facts(0)).containsExactly("last.tasting.passed=yes", "last.tasting.score=91", "last.tasting.report", "file.picture", "file.organic");
+        assertThat(facts(0))
+                .containsExactly(
+                        "last.tasting.passed=yes",
+                        "last.tasting.score=91",
+                        "last.tasting.report",
+                        "file.picture",
+                        "file.organic");
         assertThat(facts(1)).containsExactly("file.organic");
-        assertThat(facts(2)).containsExactly("last.tasting.passed=no", "last.tasting.score=62", "last.tasting.report", "file.picture");
+        assertThat(facts(2))
+                .containsExactly(
+                        "last.tasting.passed=no", "last.tasting.score=62", "last.tasting.report", "file.picture");
         assertThat(file(0, Hash.over(report).hex(), "pdf").expect(200).bytes()).isEqualTo(report);
-        assertThat(page(0, "lang=en")).contains("Tasting · Score", "91", "Passed", "/0/" + picture + ".jpg", "with the photo below").doesNotContain(otherPicture);
-        assertThat(page(0, "lang=de&compare=1")).contains("Bestanden", "alt=\"Ihre Dose\"", "genau diesen Artikel", "compare-same");
+        assertThat(page(0, "lang=en"))
+                .contains("Tasting · Score", "91", "Passed", "/0/" + picture + ".jpg", "with the photo below")
+                .doesNotContain(otherPicture);
+        assertThat(page(0, "lang=de&compare=1"))
+                .contains("Bestanden", "alt=\"Ihre Dose\"", "genau diesen Artikel", "compare-same");
         assertThat(page(2, "lang=zh-CN")).contains("不合格");
         assertThat(page(1, "lang=en")).doesNotContain("compare-start");
 
@@ -134,7 +162,10 @@ class ItemFactsIT {
 
         String photographedReport = SampleFiles.upload(BRAND.user, SampleFiles.picture(0xeeeeee));
         BRAND.user.record(
-                "steps", tins.items(0, 0).and("step", "x.tasting").and("attributes", Body.of("x.score", "90").and("x.report", photographedReport)));
+                "steps",
+                tins.items(0, 0)
+                        .and("step", "x.tasting")
+                        .and("attributes", Body.of("x.score", "90").and("x.report", photographedReport)));
         attach("picture", picture, Body.codes(tins.code(1)));
 
         assertThat(page(0, "lang=en")).contains(picture, photographedReport).doesNotContain("item-picture");
@@ -143,12 +174,15 @@ class ItemFactsIT {
     @Test
     void nothingElseIsReachableAndTakingAFactOffThePageEndsTheAccess() {
         String reportHash = Hash.over(report).hex();
-        assertThat(tins.verdict(0) + page(0, "lang=en")).doesNotContain("Mrs Li", "aster", secret, "nvoice", "from-Wang", "x.version");
+        assertThat(tins.verdict(0) + page(0, "lang=en"))
+                .doesNotContain("Mrs Li", "aster", secret, "nvoice", "from-Wang", "x.version");
         file(0, secret, "pdf").expect(404);
         file(1, picture, "jpg").expect(404);
         file(99_999_999, picture, "jpg").expect(404);
         ApiClient.VISITOR.get("/media/" + tins.ref() + "/" + picture + ".jpg").expect(404);
-        ApiClient.VISITOR.get("/media/" + tins.ref() + "/" + reportHash + ".pdf").expect(404);
+        ApiClient.VISITOR
+                .get("/media/" + tins.ref() + "/" + reportHash + ".pdf")
+                .expect(404);
         assertThat(file(0, picture, "jpg").expect(200).header("Cache-Control")).isEqualTo("private, no-cache");
 
         show("\"last.tasting.passed\"");
@@ -165,12 +199,17 @@ class ItemFactsIT {
     @Test
     void theCheckersProveTheFactsAlsoOfAStepForACase() throws Exception {
         String unit = BRAND.user.record("packings", tins.items(0, 1)).getString("unit");
-        BRAND.user.record("shipments", Body.of("unit", unit).and("to", BRAND.partner().party).and("attributes", Body.of("x.lorry", "A-7")));
+        BRAND.user.record(
+                "shipments",
+                Body.of("unit", unit).and("to", BRAND.partner().party).and("attributes", Body.of("x.lorry", "A-7")));
 
         assertThat(FactCheckers.run(tins.verdict(0)))
                 .allSatisfy(said -> assertThat(said)
                         .startsWith("0 ")
-                        .contains("recorded: last.tasting.score is 91", "recorded: last.ship.lorry is A-7", "recorded: file.picture is " + picture));
+                        .contains(
+                                "recorded: last.tasting.score is 91",
+                                "recorded: last.ship.lorry is A-7",
+                                "recorded: file.picture is " + picture));
         ReleasedCheckers.accept(tins, 0);
     }
 
@@ -198,7 +237,8 @@ class ItemFactsIT {
         }
         CanonicalJson parsed = LooseJsonReader.read(good.toString().getBytes(StandardCharsets.UTF_8));
         FactCheck.checkFiles(path -> Optional.of(ApiClient.VISITOR.get(path).bytes()), parsed);
-        assertThatThrownBy(() -> FactCheck.checkFiles(path -> Optional.of(report), parsed)).hasMessageContaining("file.picture is not the file");
+        assertThatThrownBy(() -> FactCheck.checkFiles(path -> Optional.of(report), parsed))
+                .hasMessageContaining("file.picture is not the file");
     }
 
     @Test
@@ -214,22 +254,33 @@ class ItemFactsIT {
         Outbox outbox = APPLICATION.the(Outbox.class);
         Databases databases = APPLICATION.the(Databases.class);
         Note copy = new Note(JsonFactory.read(note).getJsonObject("body").getString("doc"));
-        long row = databases.of(partner.organisation.id(), session -> outbox.addAgain(session, partner.organisation.id(), partner.party, copy));
+        long row = databases.of(
+                partner.organisation.id(),
+                session -> outbox.addAgain(session, partner.organisation.id(), partner.party, copy));
         APPLICATION.settleAndPublish();
-        String batch = databases.of(partner.organisation.id(), session -> outbox.certified(session, row)).orElseThrow().batchId();
+        String batch = databases
+                .of(partner.organisation.id(), session -> outbox.certified(session, row))
+                .orElseThrow()
+                .batchId();
         long leaf = ((Outcome.Final) APPLICATION.the(ChainGateway.class).outcome(batch)).firstIndex() + 1;
 
-        databases.of(BRAND.organisation.id(), Sql.of("UPDATE attachment SET leaf_index = ? WHERE id = ?", leaf, copy.doc())::update);
+        databases.of(
+                BRAND.organisation.id(),
+                Sql.of("UPDATE attachment SET leaf_index = ? WHERE id = ?", leaf, copy.doc())::update);
 
-        assertThat(FactCheckers.run(tins.verdict(0))).allSatisfy(said -> assertThat(said).startsWith("1 ").contains("not proved: facts: "));
+        assertThat(FactCheckers.run(tins.verdict(0)))
+                .allSatisfy(said -> assertThat(said).startsWith("1 ").contains("not proved: facts: "));
     }
 
     /** The answer with one fact of another, and all that proves it there. */
     private static JsonObject withFactOf(JsonObject answer, JsonObject other, int index) {
         JsonObject fact = Reply.rows(other, "facts").get(index);
         JsonObject theirs = other.getJsonObject("proof");
-        JsonArrayBuilder entries = Json.createArrayBuilder(answer.getJsonObject("proof").getJsonArray("entries"));
-        Reply.rows(theirs, "entries").stream().filter(entry -> entry.getInt("index") == fact.getInt("entry")).forEach(entries::add);
+        JsonArrayBuilder entries =
+                Json.createArrayBuilder(answer.getJsonObject("proof").getJsonArray("entries"));
+        Reply.rows(theirs, "entries").stream()
+                .filter(entry -> entry.getInt("index") == fact.getInt("entry"))
+                .forEach(entries::add);
         return Json.createObjectBuilder(answer)
                 .add("facts", Json.createArrayBuilder().add(fact))
                 .add(

@@ -1,26 +1,27 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.web.testing.TestPartner;
-import java.io.InputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.jitrace.app.goods.media.ArchiveService;
+import com.jitrace.app.goods.media.FileArchive;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.merkle.Hash;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
-import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.web.testing.SampleFiles;
-import com.jitrace.app.web.testing.Reply;
-import java.util.Map;
-import java.util.stream.IntStream;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.app.goods.media.FileArchive;
-import java.util.stream.Collectors;
-import com.jitrace.app.organisation.account.Role;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,24 +45,40 @@ class ArchivesIT {
             UTF-8  | Pru\u0308fung.pdf   | Prüfung.pdf
             """)
     void aCellFindsItsFile(String encoding, String name, String cell) {
-        byte[] zip = SampleFiles.zip(Charset.forName(encoding), Map.of(name, PDF, "other.pdf", SampleFiles.document("other")));
+        byte[] zip = SampleFiles.zip(
+                Charset.forName(encoding), Map.of(name, PDF, "other.pdf", SampleFiles.document("other")));
         String id = upload(zip).expect(201).object().getString("id");
 
         FileArchive.Lookup found = BRAND.organisation.as(
-                Role.BRAND_USER, () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id).find(cell));
+                Role.BRAND_USER,
+                () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id)
+                        .find(cell));
 
-        assertThat(found).isInstanceOfSatisfying(FileArchive.Found.class, file -> assertThat(file.hash()).isEqualTo(Hash.over(PDF).hex()));
+        assertThat(found)
+                .isInstanceOfSatisfying(
+                        FileArchive.Found.class,
+                        file -> assertThat(file.hash()).isEqualTo(Hash.over(PDF).hex()));
     }
 
     @ParameterizedTest
-    @CsvSource({"H1/cert.pdf,true", "./H1/cert,true", "all/H1/cert.pdf,true", "cert.pdf,true", "H3/cert.pdf,false", "XH1/cert.pdf,false"})
+    @CsvSource({
+        "H1/cert.pdf,true",
+        "./H1/cert,true",
+        "all/H1/cert.pdf,true",
+        "cert.pdf,true",
+        "H3/cert.pdf,false",
+        "XH1/cert.pdf,false"
+    })
     void aCellDoesNotGetTheFileOfAnotherFolder(String cell, boolean isFound) {
         String id = SampleFiles.archive(BRAND.user, Map.of("H1/cert.pdf", PDF));
 
         FileArchive.Lookup found = BRAND.organisation.as(
-                Role.BRAND_USER, () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id).find(cell));
+                Role.BRAND_USER,
+                () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id)
+                        .find(cell));
 
-        assertThat(found instanceof FileArchive.Missing missing ? missing.code() : "found").isEqualTo(isFound ? "found" : "archive.no-such-file");
+        assertThat(found instanceof FileArchive.Missing missing ? missing.code() : "found")
+                .isEqualTo(isFound ? "found" : "archive.no-such-file");
     }
 
     @Test
@@ -88,7 +105,9 @@ class ArchivesIT {
 
         ArchiveService.Outcome first = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> TestApplication.running().the(ArchiveService.class).upload(new SequenceInputStream(slow, new ByteArrayInputStream(zip))));
+                () -> TestApplication.running()
+                        .the(ArchiveService.class)
+                        .upload(new SequenceInputStream(slow, new ByteArrayInputStream(zip))));
 
         assertThat(first).isInstanceOf(ArchiveService.Stored.class);
         upload(zip).expect(201);
@@ -105,9 +124,16 @@ class ArchivesIT {
                 "__MACOSX/._a.png", new byte[9],
                 "folder/Thumbs.db", new byte[9]);
 
-        assertThat(upload(SampleFiles.zip(Charset.forName("GBK"), files)).expect(201).rows("files"))
-                .map(file -> file.getString("name") + " " + file.getString("refusal", "stored").split("[.]", -1)[0])
-                .containsExactly("a.png stored", "b.mp4 Only PDF documents and pictures are taken here", "c.pdf This file is larger than 10 MB", "证书.pdf stored");
+        assertThat(upload(SampleFiles.zip(Charset.forName("GBK"), files))
+                        .expect(201)
+                        .rows("files"))
+                .map(file -> file.getString("name") + " "
+                        + file.getString("refusal", "stored").split("[.]", -1)[0])
+                .containsExactly(
+                        "a.png stored",
+                        "b.mp4 Only PDF documents and pictures are taken here",
+                        "c.pdf This file is larger than 10 MB",
+                        "证书.pdf stored");
     }
 
     @Test
@@ -120,10 +146,14 @@ class ArchivesIT {
         assertThat(upload(zipOf(21, large)).faults()).containsExactly("archive.too-large");
         assertThat(upload(damaged).faults()).containsExactly("archive.unreadable");
         assertThat(upload(PDF).faults()).containsExactly("archive.unreadable");
-        assertThat(upload(SampleFiles.zip(StandardCharsets.UTF_8, Map.of(".DS_Store", PDF))).faults()).containsExactly("archive.empty");
+        assertThat(upload(SampleFiles.zip(StandardCharsets.UTF_8, Map.of(".DS_Store", PDF)))
+                        .faults())
+                .containsExactly("archive.empty");
     }
 
     private static byte[] zipOf(int files, byte[] each) {
-        return SampleFiles.zip(StandardCharsets.UTF_8, IntStream.range(0, files).boxed().collect(Collectors.toMap(number -> number + ".pdf", number -> each)));
+        return SampleFiles.zip(
+                StandardCharsets.UTF_8,
+                IntStream.range(0, files).boxed().collect(Collectors.toMap(number -> number + ".pdf", number -> each)));
     }
 }

@@ -1,32 +1,33 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.supply.receiving.ReadingGateAnswers;
-import com.jitrace.app.organisation.tenancy.OrganisationActivity;
-import com.jitrace.app.supply.dossier.MakingDossiers;
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestRules;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.supply.dossier.MakingDossiers;
+import com.jitrace.app.supply.receiving.ReadingGateAnswers;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Dossiers;
 import com.jitrace.app.web.testing.Reply;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.app.web.testing.Dossiers;
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.web.testing.Batch;
-import com.jitrace.app.web.testing.ApiClient;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.testing.Body;
-import org.junit.jupiter.api.BeforeAll;
 import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** A pump maker that takes no casting without its certificate, and two foundries. */
 class AttachmentsIT {
@@ -57,7 +58,11 @@ class AttachmentsIT {
     }
 
     private static Reply attach(ApiClient sender, String kind, byte[] file, Body subject) {
-        return sender.post("attachments", subject.and("kind", kind).and("sha256", SampleFiles.upload(sender, file)).and("name", "C:\\cert.pdf"));
+        return sender.post(
+                "attachments",
+                subject.and("kind", kind)
+                        .and("sha256", SampleFiles.upload(sender, file))
+                        .and("name", "C:\\cert.pdf"));
     }
 
     private static void anchor() {
@@ -67,7 +72,9 @@ class AttachmentsIT {
     }
 
     private static List<String> files(JsonObject scan) {
-        return Reply.rows(scan.getJsonObject("onRecord"), "files").stream().map(file -> file.getString("sha256")).toList();
+        return Reply.rows(scan.getJsonObject("onRecord"), "files").stream()
+                .map(file -> file.getString("sha256"))
+                .toList();
     }
 
     @Test
@@ -89,16 +96,27 @@ class AttachmentsIT {
         assertThat(files(accepted)).containsExactly(hash);
         assertThat(BRAND.clerk.get("partfiles/" + hash).expect(200).bytes()).isEqualTo(pdf);
         TestGate.assertDecision(gate.scan(castings.code(2)), "QUARANTINE", "AGAINST_RULE");
-        TestGate.assertDecision(TestGate.open(BRAND, covers.parts().product()).scan(covers.parts().code(0)), "ACCEPT");
-        TestGate.assertDecision(TestGate.open(BRAND, ofRival.parts().product()).scan(ofRival.parts().code(0)), "QUARANTINE", "AGAINST_RULE");
+        TestGate.assertDecision(
+                TestGate.open(BRAND, covers.parts().product())
+                        .scan(covers.parts().code(0)),
+                "ACCEPT");
+        TestGate.assertDecision(
+                TestGate.open(BRAND, ofRival.parts().product())
+                        .scan(ofRival.parts().code(0)),
+                "QUARANTINE",
+                "AGAINST_RULE");
 
-        assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, () -> APPLICATION.the(MakingDossiers.class).read(castings.code(1))))
-.isEqualTo(new MakingDossiers.NotMade("dossier.not-yet"));
+        assertThat(BRAND.organisation.as(
+                        Role.BRAND_ADMIN,
+                        () -> APPLICATION.the(MakingDossiers.class).read(castings.code(1))))
+                .isEqualTo(new MakingDossiers.NotMade("dossier.not-yet"));
         anchor();
         JsonObject listed = BRAND.admin.list("attachments").getFirst();
         assertThat(listed.getString("authorName")).isEqualTo(FOUNDRY.organisation.name());
         assertThat(listed.getString("name")).isEqualTo("cert.pdf");
-        assertThat(Dossiers.checked(BRAND.admin, castings.code(1))).containsKey(listed.getString("id")).containsEntry(hash, pdf);
+        assertThat(Dossiers.checked(BRAND.admin, castings.code(1)))
+                .containsKey(listed.getString("id"))
+                .containsEntry(hash, pdf);
         assertThat(Dossiers.checked(FOUNDRY.supplier, castings.code(1))).containsKey(hash);
         assertThat(Dossiers.checked(BRAND.admin, castings.code(2))).doesNotContainKey(hash);
     }
@@ -130,21 +148,33 @@ class AttachmentsIT {
         gate.scan(castings.code(1));
         gate.putAside(gate.scan(castings.code(2)), "rusty as always");
 
-        assertThat(FOUNDRY.organisation.as(Role.SUPPLIER, () -> APPLICATION.the(ReadingGateAnswers.class).newest()))
+        assertThat(FOUNDRY.organisation.as(
+                        Role.SUPPLIER,
+                        () -> APPLICATION.the(ReadingGateAnswers.class).newest()))
                 .filteredOn(answer -> answer.ref().equals(castings.ref()))
                 .map(answer -> answer.parts() + " " + answer.decision() + " " + answer.ruleText())
                 .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");
-        Sql againstRating = Sql.of("SELECT refused_for FROM receiving_part WHERE ref = ? AND item_index = 0", castings.ref());
-        assertThat(APPLICATION.the(Databases.class).of(BRAND.organisation.id(), againstRating::texts)).containsExactly("");
+        Sql againstRating =
+                Sql.of("SELECT refused_for FROM receiving_part WHERE ref = ? AND item_index = 0", castings.ref());
+        assertThat(APPLICATION.the(Databases.class).of(BRAND.organisation.id(), againstRating::texts))
+                .containsExactly("");
     }
 
     @Test
     void theHeatInASheetOfPartsIsTheirLotAndBesideALotItIsAskedAbout() {
         String row = "\n" + castings.code(0) + ",10," + heat;
-        assertThat(FOUNDRY.supplier.csv("partrecords/imports", "code,length [mm],炉号,批号,finish" + row + ",L1,matt").text()).contains("ignore=炉号");
+        assertThat(FOUNDRY.supplier
+                        .csv("partrecords/imports", "code,length [mm],炉号,批号,finish" + row + ",L1,matt")
+                        .text())
+                .contains("ignore=炉号");
 
-        JsonObject run = FOUNDRY.supplier.csv("partrecords/imports", "code,length [mm],炉号" + row).expect(201).object();
-        FOUNDRY.supplier.post("partrecords/imports/" + run.getString("id") + "/commits", Body.EMPTY.in(TestPartner.REGION)).expect(202);
+        JsonObject run = FOUNDRY.supplier
+                .csv("partrecords/imports", "code,length [mm],炉号" + row)
+                .expect(201)
+                .object();
+        FOUNDRY.supplier
+                .post("partrecords/imports/" + run.getString("id") + "/commits", Body.EMPTY.in(TestPartner.REGION))
+                .expect(202);
         APPLICATION.settleAndPublish();
         FOUNDRY.delivers(castings.items(0, 0));
         attach(FOUNDRY.supplier, "en10204", pdf, Body.of("heat", heat)).expect(200);
@@ -156,14 +186,26 @@ class AttachmentsIT {
         FOUNDRY.supplier.record("partrecords", supply.record(0, "A"));
         deliver(supply, 1, supply.record(1, "B"));
         Body both = Body.codes(castings.code(0), castings.code(1));
-        String id = attach(FOUNDRY.supplier, "en10204", pdf, both).expect(200).object().getJsonArray("ids").getString(0);
+        String id = attach(FOUNDRY.supplier, "en10204", pdf, both)
+                .expect(200)
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
         BRAND.user.send("DELETE", "attachments/" + id).expect(204);
 
-        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both).faults()).containsExactly("attachment.brand-withdrew");
-        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, Body.codes(castings.code(1))).faults()).containsExactly("attachment.brand-withdrew");
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both).faults())
+                .containsExactly("attachment.brand-withdrew");
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, Body.codes(castings.code(1)))
+                        .faults())
+                .containsExactly("attachment.brand-withdrew");
         attach(FOUNDRY.supplier, "report", pdf, both).expect(200);
-        assertThat(attach(BRAND.user, "en10204", pdf, both).expect(200).object().getJsonArray("ids")).hasSize(1);
-        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both).expect(200).object().getJsonArray("ids")).isEmpty();
+        assertThat(attach(BRAND.user, "en10204", pdf, both).expect(200).object().getJsonArray("ids"))
+                .hasSize(1);
+        assertThat(attach(FOUNDRY.supplier, "en10204", pdf, both)
+                        .expect(200)
+                        .object()
+                        .getJsonArray("ids"))
+                .isEmpty();
     }
 
     @Test
@@ -172,19 +214,36 @@ class AttachmentsIT {
 
         assertThat(refused.faults()).containsExactly("attachment.kind-unknown");
         assertThat(refused.text()).contains("EN 10204 certificate, Report.");
-        assertThat(FOUNDRY.supplier.list("attachments/kinds").toString()).contains("report").doesNotContain("approval");
+        assertThat(FOUNDRY.supplier.list("attachments/kinds").toString())
+                .contains("report")
+                .doesNotContain("approval");
         attach(BRAND.user, "approval", pdf, Body.codes(castings.code(0))).expect(200);
     }
 
     @Test
     void aSheetOfPartsNamesItsCertificatesInAZipFile() {
-        String sheet = "code,length [mm],certificate\n" + castings.code(0) + ",10,Cert-1.PDF\n" + castings.code(1) + ",10,cert-2.pdf\n";
-        assertThat(FOUNDRY.supplier.csv("partrecords/imports", sheet).expect(201).rows("faults")).hasSize(2);
+        String sheet = "code,length [mm],certificate\n" + castings.code(0) + ",10,Cert-1.PDF\n" + castings.code(1)
+                + ",10,cert-2.pdf\n";
+        assertThat(FOUNDRY.supplier
+                        .csv("partrecords/imports", sheet)
+                        .expect(201)
+                        .rows("faults"))
+                .hasSize(2);
 
         String archive = SampleFiles.archive(FOUNDRY.supplier, Map.of("certificates/cert-1.pdf", pdf));
-        JsonObject run = FOUNDRY.supplier.csv("partrecords/imports?archive=" + archive, sheet).expect(201).object();
-        assertThat(Reply.rows(run, "faults")).singleElement().asString().contains("CERTIFICATE_FORM", "The ZIP file has no “cert-2.pdf”");
-        FOUNDRY.supplier.post("partrecords/imports/" + run.getString("id") + "/commits", Body.of("leaveOut", true).in(TestPartner.REGION)).expect(202);
+        JsonObject run = FOUNDRY.supplier
+                .csv("partrecords/imports?archive=" + archive, sheet)
+                .expect(201)
+                .object();
+        assertThat(Reply.rows(run, "faults"))
+                .singleElement()
+                .asString()
+                .contains("CERTIFICATE_FORM", "The ZIP file has no “cert-2.pdf”");
+        FOUNDRY.supplier
+                .post(
+                        "partrecords/imports/" + run.getString("id") + "/commits",
+                        Body.of("leaveOut", true).in(TestPartner.REGION))
+                .expect(202);
         APPLICATION.settleAndPublish();
         FOUNDRY.delivers(castings.items(0, 0));
 
@@ -207,22 +266,38 @@ class AttachmentsIT {
 
         BRAND.user.csv("dry-runs/attachments?archive=" + archive, sheet).expect(200);
         assertThat(BRAND.admin.list("attachments").toString()).doesNotContain(hash);
-        assertThat(BRAND.user.csv("attachments/imports?archive=" + archive, sheet).expect(200).object().getInt("added")).isEqualTo(2);
-        assertThat(BRAND.user.csv("attachments/imports?archive=" + archive, sheet).expect(200).object().getInt("added")).isZero();
+        assertThat(BRAND.user
+                        .csv("attachments/imports?archive=" + archive, sheet)
+                        .expect(200)
+                        .object()
+                        .getInt("added"))
+                .isEqualTo(2);
+        assertThat(BRAND.user
+                        .csv("attachments/imports?archive=" + archive, sheet)
+                        .expect(200)
+                        .object()
+                        .getInt("added"))
+                .isZero();
 
         assertThat(BRAND.admin.post("sales", pumps.all().in("DE-HH")).faultsWithSubjects())
                 .map(fault -> fault.replaceFirst("(?s).*?(" + pumps.ref() + "/[0-9-]+).*", "$1"))
                 .containsExactly(pumps.ref() + "/0", pumps.ref() + "/2-3");
         BRAND.admin.record("sales", Body.codes(pumps.code(1), pumps.code(4)).in("DE-HH"));
 
-        JsonObject ofLot = BRAND.admin.list("attachments").stream().filter(one -> one.getString("lot", "").equals("B" + heat)).findFirst().orElseThrow();
+        JsonObject ofLot = BRAND.admin.list("attachments").stream()
+                .filter(one -> one.getString("lot", "").equals("B" + heat))
+                .findFirst()
+                .orElseThrow();
         BRAND.user.send("DELETE", "attachments/" + ofLot.getString("id")).expect(204);
-        assertThat(BRAND.admin.post("sales", pumps.items(5, 5).in("DE-HH")).faults()).containsExactly("x.no-report");
+        assertThat(BRAND.admin.post("sales", pumps.items(5, 5).in("DE-HH")).faults())
+                .containsExactly("x.no-report");
     }
 
     @Test
     void aFaultyRowNamesItsCauseAndNothingIsAttached() {
-        String archive = SampleFiles.archive(BRAND.user, Map.of("a.pdf", pdf, "b.docx", new byte[99], "x/c.pdf", pdf, "y/c.pdf", SampleFiles.document("c")));
+        String archive = SampleFiles.archive(
+                BRAND.user,
+                Map.of("a.pdf", pdf, "b.docx", new byte[99], "x/c.pdf", pdf, "y/c.pdf", SampleFiles.document("c")));
         String code = castings.code(0);
 
         Reply refused = BRAND.user.csv(
@@ -259,25 +334,42 @@ class AttachmentsIT {
         TestPartner other = BRAND.newPartner("Other");
         other.authorise(TestPartner.scope("commission"));
         FOUNDRY.supplier.record("partrecords", supply.record(0, "A").and("lot", heat));
-        String id = attach(FOUNDRY.supplier, "report", pdf, Body.codes(castings.code(0))).object().getJsonArray("ids").getString(0);
+        String id = attach(FOUNDRY.supplier, "report", pdf, Body.codes(castings.code(0)))
+                .object()
+                .getJsonArray("ids")
+                .getString(0);
         TestBrand stranger = TestBrand.shared();
         byte[] own = SampleFiles.document("own");
 
         assertThat(other.supplier.list("attachments")).isEmpty();
         assertThat(FOUNDRY.supplier.list("attachments").toString()).contains(id);
-        assertThat(attach(other.supplier, "report", own, Body.codes(castings.code(0))).faults()).containsExactly("attachment.not-yours");
-        assertThat(other.supplier.post("attachments", Body.of("heat", heat).and("kind", "report").and("sha256", hash)).faults())
+        assertThat(attach(other.supplier, "report", own, Body.codes(castings.code(0)))
+                        .faults())
+                .containsExactly("attachment.not-yours");
+        assertThat(other.supplier
+                        .post(
+                                "attachments",
+                                Body.of("heat", heat).and("kind", "report").and("sha256", hash))
+                        .faults())
                 .containsExactly("attachment.not-uploaded");
-        assertThat(attach(stranger.admin, "certificate", own, Body.codes(castings.code(0))).faults()).containsExactly("attachment.code-unknown");
-        assertThat(attach(stranger.admin, "report", own, Body.of("heat", heat).and("party", FOUNDRY.party)).faults()).containsExactly("attachment.no-brand");
+        assertThat(attach(stranger.admin, "certificate", own, Body.codes(castings.code(0)))
+                        .faults())
+                .containsExactly("attachment.code-unknown");
+        assertThat(attach(stranger.admin, "report", own, Body.of("heat", heat).and("party", FOUNDRY.party))
+                        .faults())
+                .containsExactly("attachment.no-brand");
         assertThat(stranger.admin.list("attachments?party=" + BRAND.party)).isEmpty();
         stranger.admin.send("DELETE", "attachments/" + id).expect(404);
         FOUNDRY.supplier.send("DELETE", "attachments/" + id).expect(403);
 
-        attach(other.supplier, "report", own, Body.of("heat", heat).and("supplier", FOUNDRY.party)).expect(200);
-        assertThat(other.supplier.list("attachments").getFirst().getString("supplier")).isEqualTo(other.party);
+        attach(other.supplier, "report", own, Body.of("heat", heat).and("supplier", FOUNDRY.party))
+                .expect(200);
+        assertThat(other.supplier.list("attachments").getFirst().getString("supplier"))
+                .isEqualTo(other.party);
         other.revokeAll();
-        assertThat(attach(other.supplier, "report", own, Body.of("heat", "later")).faults()).containsExactly("attachment.not-authorised");
+        assertThat(attach(other.supplier, "report", own, Body.of("heat", "later"))
+                        .faults())
+                .containsExactly("attachment.not-authorised");
     }
 
     @Test
@@ -286,7 +378,8 @@ class AttachmentsIT {
         String unused = SampleFiles.upload(BRAND.user, SampleFiles.document(heat + " unused"));
         Databases databases = APPLICATION.the(Databases.class);
         for (TestOrganisation side : List.of(BRAND.organisation, FOUNDRY.organisation)) {
-            databases.of(side.id(), Sql.of("UPDATE media_file SET added_at = 1 WHERE hash IN (?, ?)", hash, unused)::update);
+            databases.of(
+                    side.id(), Sql.of("UPDATE media_file SET added_at = 1 WHERE hash IN (?, ?)", hash, unused)::update);
         }
 
         for (ApiClient side : List.of(BRAND.user, FOUNDRY.supplier)) {

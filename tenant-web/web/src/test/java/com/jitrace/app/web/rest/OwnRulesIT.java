@@ -1,42 +1,43 @@
 package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestRules;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.testing.TestOrganisation;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.insight.industry.ReviewingSteps;
-import com.jitrace.app.web.testing.Reply;
+
 import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import jakarta.json.JsonObject;
-import com.jitrace.spi.ItemContext;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import com.jitrace.chain.merkle.Hash;
-import java.nio.file.Files;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.insight.industry.ReviewingSteps;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import java.util.stream.Collectors;
-import com.jitrace.app.web.testing.Body;
-import org.junit.jupiter.api.BeforeEach;
-import com.jitrace.app.web.testing.Batch;
-import com.jitrace.app.web.testing.ApiClient;
-import org.junit.jupiter.api.BeforeAll;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.testing.ApiClient;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Reply;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.merkle.Hash;
+import com.jitrace.spi.ItemContext;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A brand's own steps and rules, from the file to the consumer's page. */
 class OwnRulesIT {
@@ -71,7 +72,8 @@ class OwnRulesIT {
         ADMIN.record("sales", sale(pumps, 0));
         ADMIN.record("steps", test(pumps.items(1, 2), "24"));
         ADMIN.record("sales", sale(pumps, 1));
-        String ofThesePumps = UNTESTED.replace("[\"product.test-bar\",\"set\"]", "[\"item.gtin\",\"is\",\"" + pumps.gtin() + "\"]");
+        String ofThesePumps =
+                UNTESTED.replace("[\"product.test-bar\",\"set\"]", "[\"item.gtin\",\"is\",\"" + pumps.gtin() + "\"]");
 
         ADMIN.post("rules/draft", PARTS.formatted(ofThesePumps)).expect(200);
         assertThat(ADMIN.post("rules/versions", Body.EMPTY).faults()).containsExactly("own-rules.try-first");
@@ -80,8 +82,9 @@ class OwnRulesIT {
         JsonObject tried = Reply.rows(ADMIN.read("rules"), "rules").getFirst();
         assertThat(List.of(tried.getInt("steps"), tried.getInt("stock"))).containsExactly(1, 2);
         assertThat(tried.getString("sentence"))
-                .isEqualTo("Shipment, Sale: if the product’s GTIN is " + pumps.gtin()
-                        + " and the goods are not going back, stop, unless the last “Pressure <b>test</b>” was passed.");
+                .isEqualTo(
+                        "Shipment, Sale: if the product’s GTIN is " + pumps.gtin()
+                                + " and the goods are not going back, stop, unless the last “Pressure <b>test</b>” was passed.");
 
         ADMIN.post("rules/versions", Body.EMPTY).expect(200);
         assertThat(newestVersion().getString("state")).isEqualTo("PENDING");
@@ -89,12 +92,18 @@ class OwnRulesIT {
         APPLICATION.settleAndPublish();
         JsonObject version = newestVersion();
         assertThat(version.getString("state")).isEqualTo("APPLIED");
-        assertThat(ADMIN.post("sales", sale(pumps, 4)).expect(422).text()).contains("x.untested", "No passed {0} <i>test</i>.");
+        assertThat(ADMIN.post("sales", sale(pumps, 4)).expect(422).text())
+                .contains("x.untested", "No passed {0} <i>test</i>.");
         assertThat(opened(version.getString("commitment")))
-                .contains(Hash.over(ADMIN.get("rules/versions/" + version.getInt("version")).bytes()).hex());
+                .contains(Hash.over(ADMIN.get("rules/versions/" + version.getInt("version"))
+                                .bytes())
+                        .hex());
 
         APPLICATION.the(ReviewingSteps.class).run(BRAND.organisation.id());
-        assertThat(ADMIN.get("packs/findings").text()).as("the sale that was in flight").contains(pumps.ref() + "/3").doesNotContain(pumps.ref() + "/0");
+        assertThat(ADMIN.get("packs/findings").text())
+                .as("the sale that was in flight")
+                .contains(pumps.ref() + "/3")
+                .doesNotContain(pumps.ref() + "/0");
     }
 
     @Test
@@ -121,34 +130,53 @@ class OwnRulesIT {
         Batch large = pumps("40", 1);
         Body forged = Body.of("x.bar", "1").and("x.passed", "yes");
 
-        assertThat(ADMIN.post("steps", small.all().and("step", "x.test").and("attributes", forged)).expect(422).text()).contains("x.passed");
-        assertThat(ADMIN.post("steps", test(Body.codes(small.code(0), large.code(0)), "24")).faults()).containsExactly("own-rules.mixed-results");
-        String file = ADMIN.csv("imports?act=step", "code,step,x.bar", small.code(0) + ",x.test,24", large.code(0) + ",x.test,24")
-                .expect(201).object().getString("id");
+        assertThat(ADMIN.post("steps", small.all().and("step", "x.test").and("attributes", forged))
+                        .expect(422)
+                        .text())
+                .contains("x.passed");
+        assertThat(ADMIN.post("steps", test(Body.codes(small.code(0), large.code(0)), "24"))
+                        .faults())
+                .containsExactly("own-rules.mixed-results");
+        String file = ADMIN.csv(
+                        "imports?act=step",
+                        "code,step,x.bar",
+                        small.code(0) + ",x.test,24",
+                        large.code(0) + ",x.test,24")
+                .expect(201)
+                .object()
+                .getString("id");
         ADMIN.certified(ADMIN.post("imports/" + file + "/commits", Body.EMPTY));
 
-        assertThat(Stream.of(small, large).map(pumps -> ADMIN.post("sales", sale(pumps, 0)).status())).containsExactly(202, 422);
+        assertThat(Stream.of(small, large)
+                        .map(pumps -> ADMIN.post("sales", sale(pumps, 0)).status()))
+                .containsExactly(202, 422);
     }
 
     @Test
     void aFailureInACaseOrBehindManyStepsIsFound() {
-        publish(BRAND, PARTS.formatted(UNTESTED).replace("\"steps\":[", "\"steps\":[{\"id\":\"wipe\",\"label\":\"Wipe\"},"));
+        publish(
+                BRAND,
+                PARTS.formatted(UNTESTED).replace("\"steps\":[", "\"steps\":[{\"id\":\"wipe\",\"label\":\"Wipe\"},"));
         Batch pumps = pumps("24", 3);
         ADMIN.record("steps", test(pumps.all(), "24"));
         IntStream.rangeClosed(0, ItemContext.STEPS_MAX)
-                .forEach(one -> ADMIN.post("steps", pumps.items(0, 0).and("step", "x.wipe")).expect(202));
+                .forEach(one -> ADMIN.post("steps", pumps.items(0, 0).and("step", "x.wipe"))
+                        .expect(202));
         APPLICATION.settleAndPublish();
         ADMIN.record("sales", sale(pumps, 0));
 
         Body box = Body.codes("040123450000009507");
         ADMIN.record("packings", pumps.items(1, 2).and("sscc", "040123450000009507"));
         ADMIN.post("steps", test(box, "2")).expect(202);
-        assertThat(ADMIN.post("shipments", box.and("to", DEALER.party)).faults()).containsOnly("x.untested");
+        assertThat(ADMIN.post("shipments", box.and("to", DEALER.party)).faults())
+                .containsOnly("x.untested");
     }
 
     @Test
     void aStepThatEndsATestCountsBeforeItIsFinal() {
-        publish(BRAND, PARTS.formatted(UNTESTED).replace("\"id\":\"test\",", "\"id\":\"test\",\"endedBy\":[\"receive\"],"));
+        publish(
+                BRAND,
+                PARTS.formatted(UNTESTED).replace("\"id\":\"test\",", "\"id\":\"test\",\"endedBy\":[\"receive\"],"));
         Batch pumps = pumps("24", 1);
         ADMIN.record("steps", test(pumps.all(), "24"));
         ADMIN.record("shipments", pumps.all().and("to", DEALER.party));
@@ -168,9 +196,13 @@ class OwnRulesIT {
         Batch pumps = pumps("24", 4);
         ADMIN.record("steps", test(pumps.items(3, 3), "2"));
 
-        assertThat(ADMIN.record("shipments", pumps.items(0, 0).and("to", importer.party)).toString()).contains("x.usa");
-        assertThat(ADMIN.record("shipments", pumps.items(1, 1).and("to", DEALER.party))).doesNotContainKey("findings");
-        assertThat(ADMIN.record("sales", pumps.items(2, 2).in("US-CA")).toString()).contains("x.usa");
+        assertThat(ADMIN.record("shipments", pumps.items(0, 0).and("to", importer.party))
+                        .toString())
+                .contains("x.usa");
+        assertThat(ADMIN.record("shipments", pumps.items(1, 1).and("to", DEALER.party)))
+                .doesNotContainKey("findings");
+        assertThat(ADMIN.record("sales", pumps.items(2, 2).in("US-CA")).toString())
+                .contains("x.usa");
         String page = "/01/" + pumps.gtin() + "/21/" + pumps.code(3);
         assertThat(ApiClient.VISITOR.get(page + "?lang=zh-CN").text()).contains("请勿使用。");
         assertThat(ApiClient.VISITOR.get(page + "?lang=en").text())
@@ -188,21 +220,39 @@ class OwnRulesIT {
                 "rules":[{"id":"untested","at":["ship"],"effect":"note","text":"Keep it dry."}]}""");
         Batch pumps = pumps("24", 2);
         Batch tins = rival.released(rival.product("Tea"), 2);
-        TestPartner both = new TestPartner(rival, TestOrganisation.partner(APPLICATION, "Both", BRAND.organisation, rival.organisation));
+        TestPartner both = new TestPartner(
+                rival, TestOrganisation.partner(APPLICATION, "Both", BRAND.organisation, rival.organisation));
         both.authorise(TestPartner.scope("receive", "observe"));
 
-        assertThat(rival.admin.record("shipments", tins.items(0, 0).and("to", both.party)).toString()).contains("Keep it dry.");
+        assertThat(rival.admin
+                        .record("shipments", tins.items(0, 0).and("to", both.party))
+                        .toString())
+                .contains("Keep it dry.");
         rival.admin.record("sales", sale(tins, 1));
-        assertThat(ADMIN.post("shipments", pumps.all().and("to", DEALER.party)).expect(422).text()).doesNotContain("dry");
-        assertThat(ADMIN.get("steps").text() + ADMIN.get("rules").text()).contains("Pressure").doesNotContain("Tasting", "dry");
-        assertThat(rival.admin.get("steps").text() + rival.admin.get("rules").text()).contains("Tasting").doesNotContain("Pressure");
+        assertThat(ADMIN.post("shipments", pumps.all().and("to", DEALER.party))
+                        .expect(422)
+                        .text())
+                .doesNotContain("dry");
+        assertThat(ADMIN.get("steps").text() + ADMIN.get("rules").text())
+                .contains("Pressure")
+                .doesNotContain("Tasting", "dry");
+        assertThat(rival.admin.get("steps").text() + rival.admin.get("rules").text())
+                .contains("Tasting")
+                .doesNotContain("Pressure");
 
         both.distributor.record("receipts", tins.items(0, 0));
         Map<Boolean, JsonObject> offered = both.distributor.list("steps").stream()
                 .collect(Collectors.toMap(step -> step.getString("label").startsWith("Tasting · Tea"), step -> step));
-        assertThat(both.distributor.post("steps", asOffered(tins, offered.get(false))).faults()).containsExactly("packs.no-step");
+        assertThat(both.distributor
+                        .post("steps", asOffered(tins, offered.get(false)))
+                        .faults())
+                .containsExactly("packs.no-step");
         both.distributor.record("steps", asOffered(tins, offered.get(true)));
-        assertThat(ApiClient.VISITOR.get("/01/" + tins.gtin() + "/21/" + tins.code(0) + "?lang=en").text()).contains("Tasting").doesNotContain("Pressure");
+        assertThat(ApiClient.VISITOR
+                        .get("/01/" + tins.gtin() + "/21/" + tins.code(0) + "?lang=en")
+                        .text())
+                .contains("Tasting")
+                .doesNotContain("Pressure");
     }
 
     private static Body asOffered(Batch goods, @Nullable JsonObject offered) {
@@ -215,14 +265,21 @@ class OwnRulesIT {
     @Test
     void aBadFileIsRefusedWithItsPlaceAndCauseAndChangesNothing() {
         Map<String, String> files = Map.of(
-                "{\"format\":1,\n\"rules\":[}", "not valid JSON at line 2",
-                PARTS.formatted(UNTESTED.replace("test.passed", "tset.passed")), "rules[1].require[1]: There is no “last.tset.passed”",
-                PARTS.formatted(UNTESTED.replace("\"when\"", "\"wen\"")), "rules[1]: “wen” has no meaning",
-                PARTS.formatted("").replace("\"bar\",\"label\":\"Test", "\"psi\",\"label\":\"Test"), "“test-bar” is published with another type, unit",
-                "{\"format\":1,\"rules\":[" + UNTESTED + "]}", "requires something that takes nothing new",
-                "{\"format\":1,\"name\":\"" + "x".repeat(300_000) + "\"}", "256 kB");
+                "{\"format\":1,\n\"rules\":[}",
+                "not valid JSON at line 2",
+                PARTS.formatted(UNTESTED.replace("test.passed", "tset.passed")),
+                "rules[1].require[1]: There is no “last.tset.passed”",
+                PARTS.formatted(UNTESTED.replace("\"when\"", "\"wen\"")),
+                "rules[1]: “wen” has no meaning",
+                PARTS.formatted("").replace("\"bar\",\"label\":\"Test", "\"psi\",\"label\":\"Test"),
+                "“test-bar” is published with another type, unit",
+                "{\"format\":1,\"rules\":[" + UNTESTED + "]}",
+                "requires something that takes nothing new",
+                "{\"format\":1,\"name\":\"" + "x".repeat(300_000) + "\"}",
+                "256 kB");
 
-        files.forEach((file, cause) -> assertThat(ADMIN.post("rules/draft", file).expect(422).text()).contains(cause));
+        files.forEach((file, cause) ->
+                assertThat(ADMIN.post("rules/draft", file).expect(422).text()).contains(cause));
 
         assertThat(ADMIN.read("rules").getBoolean("hasDraft")).isFalse();
         BRAND.user.post("rules/draft", PARTS.formatted(UNTESTED)).expect(403);
@@ -235,27 +292,68 @@ class OwnRulesIT {
 
         assertThat(ADMIN.post("steps", test(pumps.all(), "24")).faults()).containsExactly("packs.no-step");
         assertThat(ADMIN.list("fields")).singleElement().matches(field -> field.getBoolean("retired"));
-        ADMIN.post("rules/draft", ADMIN.get("rules/versions/" + newestVersion().getInt("version")).text()).expect(200);
+        ADMIN.post(
+                        "rules/draft",
+                        ADMIN.get("rules/versions/" + newestVersion().getInt("version"))
+                                .text())
+                .expect(200);
         assertThat(ADMIN.read("rules").getBoolean("hasDraft")).isFalse();
     }
 
     @Test
     void theUpgradeMakesVersionOneOfTheBrandsFields() throws IOException {
         TestBrand old = TestBrand.fresh("Old fields");
-        String migration = Files.readString(Path.of("../../sql/src/main/resources/db/organisation/V148__own_rules.sql"));
+        String migration =
+                Files.readString(Path.of("../../sql/src/main/resources/db/organisation/V148__own_rules.sql"));
         List<String> choices = List.of("say \"a\"", "c:\\new", "红 🍷", "x".repeat(60));
         APPLICATION.the(Databases.class).of(old.organisation.id(), session -> {
-            String insert = "INSERT INTO brand_field (id, target, type, label_en, label_zh, unit, choices, shown, retired) VALUES (?)";
-            Sql.of(insert, List.of("version", "LOT", "CHOICE", "A \"b\"", "颜色", "", String.join("\n", choices), true, false)).execute(session);
-            IntStream.range(0, 39).forEach(one -> Sql.of(insert, List.of("n" + one, "PRODUCT", one == 0 ? "YES_NO" : "NUMBER", "Size", "Size", one == 0 ? "" : "″", "", false, true)).execute(session));
-            Stream.of(migration.substring(migration.indexOf("SET SESSION")).split(";\n")).forEach(statement -> Sql.of(statement).execute(session));
+            String insert =
+                    "INSERT INTO brand_field (id, target, type, label_en, label_zh, unit, choices, shown, retired) VALUES (?)";
+            Sql.of(
+                            insert,
+                            List.of(
+                                    "version",
+                                    "LOT",
+                                    "CHOICE",
+                                    "A \"b\"",
+                                    "颜色",
+                                    "",
+                                    String.join("\n", choices),
+                                    true,
+                                    false))
+                    .execute(session);
+            IntStream.range(0, 39)
+                    .forEach(one -> Sql.of(
+                                    insert,
+                                    List.of(
+                                            "n" + one,
+                                            "PRODUCT",
+                                            one == 0 ? "YES_NO" : "NUMBER",
+                                            "Size",
+                                            "Size",
+                                            one == 0 ? "" : "″",
+                                            "",
+                                            false,
+                                            true))
+                            .execute(session));
+            Stream.of(migration.substring(migration.indexOf("SET SESSION")).split(";\n"))
+                    .forEach(statement -> Sql.of(statement).execute(session));
             return true;
         });
 
         List<JsonObject> fields = old.admin.list("fields");
         assertThat(fields).hasSize(40);
-        assertThat(fields.getFirst()).isEqualTo(Body.of("id", "version").and("target", "LOT").and("type", "CHOICE").and("label", "A \"b\"")
-                .and("chineseLabel", "颜色").and("unit", "").and("choices", choices).and("shown", true).and("retired", false).json());
+        assertThat(fields.getFirst())
+                .isEqualTo(Body.of("id", "version")
+                        .and("target", "LOT")
+                        .and("type", "CHOICE")
+                        .and("label", "A \"b\"")
+                        .and("chineseLabel", "颜色")
+                        .and("unit", "")
+                        .and("choices", choices)
+                        .and("shown", true)
+                        .and("retired", false)
+                        .json());
         assertThat(fields.getLast().toString()).contains("\"n38\"", "″", "\"shown\":false", "\"retired\":true");
     }
 
@@ -274,9 +372,14 @@ class OwnRulesIT {
     private static long fewestStatements(TestBrand brand, Batch goods, int first) {
         SignedIn seller = brand.organisation.person(Role.BRAND_ADMIN);
         return IntStream.range(first, first + 4)
-                .mapToObj(index -> new SellGoods(Selection.Codes.of(goods.code(index)), new PlaceInput(TestPartner.REGION, ""), Optional.empty()))
+                .mapToObj(index -> new SellGoods(
+                        Selection.Codes.of(goods.code(index)),
+                        new PlaceInput(TestPartner.REGION, ""),
+                        Optional.empty()))
                 .mapToLong(sale -> APPLICATION
-                        .count(() -> APPLICATION.as(seller, () -> APPLICATION.the(RecordingMovements.class).record(sale)))
+                        .count(() -> APPLICATION.as(
+                                seller,
+                                () -> APPLICATION.the(RecordingMovements.class).record(sale)))
                         .statements())
                 .min()
                 .orElseThrow();
@@ -291,7 +394,8 @@ class OwnRulesIT {
     }
 
     private static String opened(String commitment) {
-        return APPLICATION.the(Databases.class)
+        return APPLICATION
+                .the(Databases.class)
                 .read(BRAND.organisation.id(), session -> Opening.read(session, List.of(commitment)))
                 .getFirst()
                 .content();
@@ -304,7 +408,9 @@ class OwnRulesIT {
     }
 
     private static void describe(String gtin, String testBar) {
-        ADMIN.record("products", Body.of("gtin", gtin).and("name", "Pump").and("attributes", Body.of("x.test-bar", testBar)));
+        ADMIN.record(
+                "products",
+                Body.of("gtin", gtin).and("name", "Pump").and("attributes", Body.of("x.test-bar", testBar)));
     }
 
     private static Body test(Body goods, String bar) {

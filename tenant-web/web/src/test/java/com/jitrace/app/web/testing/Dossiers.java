@@ -1,20 +1,21 @@
 package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestApplication;
-import java.nio.charset.StandardCharsets;
+
 import com.jitrace.app.consumer.verification.Proving;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.chain.cli.Checker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.HashMap;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import com.jitrace.chain.cli.Checker;
 
 /** Downloads dossiers, and lets the checker verify them. */
 public final class Dossiers {
@@ -27,7 +28,8 @@ public final class Dossiers {
             Files.write(file, reader.get("trace/pack?of=" + code).expect(200).bytes());
             ByteArrayOutputStream said = new ByteArrayOutputStream();
             String chain = TestApplication.running().the(Proving.class).chainId();
-            int exit = Checker.run(List.of(file.toString(), "--chain", chain), new PrintStream(said, true, StandardCharsets.UTF_8));
+            int exit = Checker.run(
+                    List.of(file.toString(), "--chain", chain), new PrintStream(said, true, StandardCharsets.UTF_8));
             assertThat(exit).as(said.toString(StandardCharsets.UTF_8)).isZero();
             return documents(file);
         } finally {
@@ -38,8 +40,12 @@ public final class Dossiers {
     private static Map<String, byte[]> documents(Path file) throws IOException {
         Map<String, byte[]> documents = new HashMap<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
-            for (ZipEntry entry : zip.stream().filter(one -> one.getName().startsWith("documents/")).toList()) {
-                documents.put(entry.getName().substring("documents/".length()), zip.getInputStream(entry).readAllBytes());
+            for (ZipEntry entry : zip.stream()
+                    .filter(one -> one.getName().startsWith("documents/"))
+                    .toList()) {
+                documents.put(
+                        entry.getName().substring("documents/".length()),
+                        zip.getInputStream(entry).readAllBytes());
             }
         }
         return documents;

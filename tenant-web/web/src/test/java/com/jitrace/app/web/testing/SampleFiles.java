@@ -1,21 +1,21 @@
 package com.jitrace.app.web.testing;
 
-import java.util.TreeMap;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.zip.ZipOutputStream;
-import java.util.zip.ZipEntry;
-import java.nio.charset.Charset;
-import javax.imageio.ImageIO;
-import java.awt.image.BufferedImage;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.imageio.ImageIO;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 
@@ -65,12 +65,18 @@ public final class SampleFiles {
 
     /** Uploads a document or picture, and returns the hash of the stored file. */
     public static String upload(ApiClient sender, byte[] file) {
-        return sender.upload("partfiles", "application/octet-stream", file).expect(201).object().getString("sha256");
+        return sender.upload("partfiles", "application/octet-stream", file)
+                .expect(201)
+                .object()
+                .getString("sha256");
     }
 
     /** Uploads a ZIP file of these, and returns its id. */
     public static String archive(ApiClient sender, Map<String, byte[]> files) {
-        return sender.upload("archives", "application/zip", zip(StandardCharsets.UTF_8, files)).expect(201).object().getString("id");
+        return sender.upload("archives", "application/zip", zip(StandardCharsets.UTF_8, files))
+                .expect(201)
+                .object()
+                .getString("id");
     }
 
     /** An MP4 with the right boxes and this many random bytes in place of pictures. */

@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.attachment;
 
-import java.util.stream.Stream;
+import com.jitrace.app.supply.attachment.AttachmentAccess;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentScope;
+import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
-import jakarta.faces.model.SelectItem;
 import jakarta.enterprise.context.RequestScoped;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import jakarta.faces.model.SelectItem;
+import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import jakarta.inject.Inject;
-import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.app.supply.attachment.AttachmentScope;
-import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.supply.attachment.AttachmentAccess;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The brands, kinds and suppliers that the page of files offers. */
 @Named
@@ -64,12 +64,19 @@ public class AttachmentChoices {
     /** None of several is chosen at first, because a file of the wrong kind may become public. */
     public List<SelectItem> kinds() {
         List<SelectItem> kinds = chosen().stream()
-                .flatMap(scope -> scope.kinds().open().stream().map(id -> new SelectItem(id, scope.kinds().label(id).in(shell.text().language()))))
+                .flatMap(scope -> scope.kinds().open().stream()
+                        .map(id -> new SelectItem(
+                                id, scope.kinds().label(id).in(shell.text().language()))))
                 .toList();
-        return kinds.size() == 1 ? kinds : Stream.concat(Stream.of(new SelectItem("", shell.say("console.choose"))), kinds.stream()).toList();
+        return kinds.size() == 1
+                ? kinds
+                : Stream.concat(Stream.of(new SelectItem("", shell.say("console.choose"))), kinds.stream())
+                        .toList();
     }
 
     public List<SelectItem> makers() {
-        return attachmentReader.makers().entrySet().stream().map(maker -> new SelectItem(maker.getKey(), maker.getValue())).toList();
+        return attachmentReader.makers().entrySet().stream()
+                .map(maker -> new SelectItem(maker.getKey(), maker.getValue()))
+                .toList();
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.attachment;
 
-import java.util.stream.Stream;
-import com.jitrace.app.web.console.input.SentFile;
 import com.jitrace.app.goods.selection.Selection;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
+import com.jitrace.app.web.console.input.SentFile;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What is typed beside a file. */
 public final class AttachmentForm {
@@ -31,7 +31,15 @@ public final class AttachmentForm {
 
     AttachmentRequest request() {
         return new AttachmentRequest(
-                0, kind, hash, name, codes.isEmpty() ? List.of() : Selection.Codes.of(codes).typed(), gtin, lot, heat, heat.isEmpty() ? "" : supplier);
+                0,
+                kind,
+                hash,
+                name,
+                codes.isEmpty() ? List.of() : Selection.Codes.of(codes).typed(),
+                gtin,
+                lot,
+                heat,
+                heat.isEmpty() ? "" : supplier);
     }
 
     public String getKind() {

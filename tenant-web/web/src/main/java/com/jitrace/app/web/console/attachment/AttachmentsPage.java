@@ -1,20 +1,20 @@
 package com.jitrace.app.web.console.attachment;
 
 import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.input.SentFile;
-import com.jitrace.app.web.console.list.RowSource;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.annotation.PostConstruct;
-import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import com.jitrace.app.table.ListOutcome;
-import java.io.InputStream;
-import jakarta.inject.Inject;
-import java.io.IOException;
-import com.jitrace.app.supply.attachment.AttachmentService;
-import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.AttachmentService;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.list.RowSource;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists, attaches and withdraws files, for the brand of {@code ?party=}. Other pages lead here with {@code code} in the address. */
 @Named
@@ -30,7 +30,11 @@ public class AttachmentsPage {
 
     @Inject
     AttachmentsPage(
-            AttachmentService attachmentService, AttachmentReader attachmentReader, AttachmentChoices choices, TakingFiles takingFiles, Shell shell) {
+            AttachmentService attachmentService,
+            AttachmentReader attachmentReader,
+            AttachmentChoices choices,
+            TakingFiles takingFiles,
+            Shell shell) {
         this.attachmentService = attachmentService;
         this.attachmentReader = attachmentReader;
         this.choices = choices;
@@ -74,13 +78,18 @@ public class AttachmentsPage {
     private @Nullable String tell(ListOutcome outcome) {
         return switch (outcome) {
             case ListOutcome.Stored stored ->
-                shell.go("attachments?party=" + choices.party(), stored.added() > 0 ? "attachment.attached" : "attachment.known");
-            case ListOutcome.NotStored not -> shell.refuse(not.faults().getFirst().in(shell.text()));
+                shell.go(
+                        "attachments?party=" + choices.party(),
+                        stored.added() > 0 ? "attachment.attached" : "attachment.known");
+            case ListOutcome.NotStored not ->
+                shell.refuse(not.faults().getFirst().in(shell.text()));
         };
     }
 
     public @Nullable String withdraw(String id) {
-        return attachmentService.withdraw(id) ? shell.go("attachments", "attachment.withdrawn") : shell.refuse(shell.say("attachment.gone"));
+        return attachmentService.withdraw(id)
+                ? shell.go("attachments", "attachment.withdrawn")
+                : shell.refuse(shell.say("attachment.gone"));
     }
 
     public AttachmentForm getForm() {

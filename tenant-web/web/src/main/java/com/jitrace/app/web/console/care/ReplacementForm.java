@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.web.console.goods.MovementOutcome;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.console.file;
 
-import java.util.Optional;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,11 +1,10 @@
 package com.jitrace.app.web.console.file;
 
-import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.supply.attachment.AttachmentImporter;
-import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.fileimport.MovementImporter;
+import com.jitrace.app.goods.media.ArchiveService;
+import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
@@ -15,6 +14,7 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingFiles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.writing.PassportImporter;
+import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.WrittenTime;
@@ -55,7 +55,12 @@ public class UploadForm {
     private final ArchiveService archiveService;
 
     @Inject
-    UploadForm(ImportingFiles importing, PlaceField placeField, UnitOfWork unitOfWork, Shell shell, ArchiveService archiveService) {
+    UploadForm(
+            ImportingFiles importing,
+            PlaceField placeField,
+            UnitOfWork unitOfWork,
+            Shell shell,
+            ArchiveService archiveService) {
         this.archiveService = archiveService;
         this.importing = importing;
         this.placeField = placeField;
@@ -141,7 +146,8 @@ public class UploadForm {
         try (InputStream in = archive.getInputStream()) {
             return switch (archiveService.upload(in)) {
                 case ArchiveService.Stored stored -> stage(kind, sheet, options.with(FileArchive.OPTION, stored.id()));
-                case ArchiveService.Refused refused -> shell.refuseAt("archive", refused.why().in(shell.text()));
+                case ArchiveService.Refused refused ->
+                    shell.refuseAt("archive", refused.why().in(shell.text()));
             };
         }
     }

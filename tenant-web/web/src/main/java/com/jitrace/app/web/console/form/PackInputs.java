@@ -1,16 +1,16 @@
 package com.jitrace.app.web.console.form;
 
+import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.media.TakingFiles;
 import com.jitrace.app.web.console.input.SentFile;
-import java.io.InputStream;
-import java.io.IOException;
-import java.util.HashMap;
-import com.jitrace.app.extension.PackField;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,7 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.extension.PackFinding;
-import java.util.List;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -13,6 +12,7 @@ import com.jitrace.app.web.console.layout.PageWarnings;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,9 @@ public class MovementOutcome {
 
     /** Shows them on the next page. */
     public void warnOf(List<PackFinding> findings) {
-        warnings.keep(findings.stream().map(finding -> finding.text().in(shell.text().language())).toList());
+        warnings.keep(findings.stream()
+                .map(finding -> finding.text().in(shell.text().language()))
+                .toList());
     }
 
     /** The validators' finding about the goods, as a sentence. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.OfferingSteps;
+import com.jitrace.app.extension.PackField;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.RecordStep;
 import com.jitrace.app.goods.selection.Selection;

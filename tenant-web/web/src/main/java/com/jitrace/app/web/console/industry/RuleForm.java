@@ -1,32 +1,32 @@
 package com.jitrace.app.web.console.industry;
 
-import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import com.jitrace.spi.packfile.StepDefinition;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.extension.editing.RuleWording;
-import com.jitrace.app.extension.editing.RuleSetDraftService;
-import com.jitrace.spi.packfile.RuleDefinition;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.extension.editing.PackFileEdits;
-import java.util.Optional;
-import com.jitrace.spi.packfile.Operator;
 import com.jitrace.app.extension.editing.OperandReader;
-import com.jitrace.spi.packfile.Operand;
-import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.app.extension.editing.PackFileEdits;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.extension.editing.RuleWording;
+import com.jitrace.app.text.Translated;
 import com.jitrace.app.web.console.form.ListMessages;
-import java.util.List;
-import java.util.LinkedHashMap;
-import jakarta.inject.Inject;
 import com.jitrace.app.web.console.layout.Here;
-import com.jitrace.spi.packfile.FactType;
-import com.jitrace.spi.packfile.Fact;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
+import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.FactType;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.Operand;
+import com.jitrace.spi.packfile.Operator;
+import com.jitrace.spi.packfile.RuleDefinition;
+import com.jitrace.spi.packfile.StepDefinition;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The dialog for a rule. The number of its rows varies, so its inputs are plain parameters. */
 @Named
@@ -101,7 +101,8 @@ public class RuleForm {
     public List<FactGroup> facts() {
         if (groups == null) {
             groups = page.wording().facts().all().stream()
-                    .collect(Collectors.groupingBy(this::group, LinkedHashMap::new, Collectors.mapping(this::option, Collectors.toList())))
+                    .collect(Collectors.groupingBy(
+                            this::group, LinkedHashMap::new, Collectors.mapping(this::option, Collectors.toList())))
                     .entrySet()
                     .stream()
                     .map(group -> new FactGroup(group.getKey(), group.getValue()))
@@ -119,13 +120,18 @@ public class RuleForm {
         Stream<String> values = fact.type().allows(Operator.BELOW)
                 ? wording.facts().all().stream()
                         .filter(other -> other.type() == fact.type() && !other.equals(fact))
-                        .filter(other -> other.scope() == Fact.Scope.PRODUCT || other.scope() == Fact.Scope.LOT || other.type() == FactType.DAY)
+                        .filter(other -> other.scope() == Fact.Scope.PRODUCT
+                                || other.scope() == Fact.Scope.LOT
+                                || other.type() == FactType.DAY)
                         .map(wording::label)
                 : fact.choices().stream().map(value -> wording.value(fact, value));
         return new FactOption(
                 fact.name(),
                 wording.label(fact),
-                Stream.of(Operator.values()).filter(fact.type()::allows).map(Operator::id).collect(Collectors.joining(" ")),
+                Stream.of(Operator.values())
+                        .filter(fact.type()::allows)
+                        .map(Operator::id)
+                        .collect(Collectors.joining(" ")),
                 values.collect(Collectors.joining("\n")),
                 fact.type() == FactType.YES_NO);
     }
@@ -142,9 +148,14 @@ public class RuleForm {
 
     private List<RowInput> stored(String list) {
         List<RowInput> rows = new ArrayList<>();
-        for (Condition row : known().map(rule -> list.equals("when") ? rule.when() : rule.require()).orElse(List.of())) {
+        for (Condition row : known().map(rule -> list.equals("when") ? rule.when() : rule.require())
+                .orElse(List.of())) {
             Fact fact = page.wording().facts().find(row.fact()).orElseThrow();
-            rows.add(new RowInput(rows.size() + 1, row.fact(), row.operator().id(), page.wording().operand(fact, row.operand())));
+            rows.add(new RowInput(
+                    rows.size() + 1,
+                    row.fact(),
+                    row.operator().id(),
+                    page.wording().operand(fact, row.operand())));
         }
         return rows;
     }
@@ -154,7 +165,11 @@ public class RuleForm {
         for (int number = 1; number <= RuleDefinition.ROWS_MAX; number++) {
             String name = list + "-" + number;
             if (!here.text(name + "-fact").isEmpty()) {
-                rows.add(new RowInput(rows.size() + 1, here.text(name + "-fact"), here.text(name + "-operator"), here.text(name + "-value")));
+                rows.add(new RowInput(
+                        rows.size() + 1,
+                        here.text(name + "-fact"),
+                        here.text(name + "-operator"),
+                        here.text(name + "-value")));
             }
         }
         return rows;
@@ -164,12 +179,19 @@ public class RuleForm {
         return messages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
-                drafts.saveRule(new PackFileEdits.RuleInput(here.text("id"), here.texts("at"), conditions("when"), conditions("require"), effect(), text())));
+                drafts.saveRule(new PackFileEdits.RuleInput(
+                        here.text("id"),
+                        here.texts("at"),
+                        conditions("when"),
+                        conditions("require"),
+                        effect(),
+                        text())));
     }
 
     private List<Condition> conditions(String list) {
         RuleWording wording = page.wording();
-        List<Condition> before = known().map(rule -> list.equals("when") ? rule.when() : rule.require()).orElse(List.of());
+        List<Condition> before = known().map(rule -> list.equals("when") ? rule.when() : rule.require())
+                .orElse(List.of());
         List<RowInput> shown = stored(list);
         return sent(list).stream()
                 .map(row -> {
@@ -181,7 +203,8 @@ public class RuleForm {
                     return new Condition(
                             row.fact(),
                             operator,
-                            wording.facts().find(row.fact())
+                            wording.facts()
+                                    .find(row.fact())
                                     .filter(fact -> operator.needsOperand())
                                     .map(fact -> new OperandReader(wording).read(fact, row.value()))
                                     .orElse(Operand.NONE));

@@ -1,35 +1,35 @@
 package com.jitrace.app.web.console.industry;
 
-import com.jitrace.app.text.Translated;
-import java.util.stream.Stream;
-import com.jitrace.spi.packfile.StepDefinition;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.input.SentFile;
-import com.jitrace.app.extension.editing.RuleSetDraftService;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.app.extension.editing.PackFileEdits;
-import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.app.extension.editing.OperandReader;
-import com.jitrace.spi.packfile.Operand;
-import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import java.util.Map;
-import com.jitrace.spi.packfile.LocalizedText;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.console.form.ListMessages;
-import java.util.List;
-import java.io.InputStream;
-import jakarta.inject.Inject;
-import java.io.IOException;
-import com.jitrace.app.web.console.layout.Here;
-import java.util.HashMap;
 import com.jitrace.app.extension.editing.FieldInput;
-import com.jitrace.spi.packfile.FieldDefinition;
-import com.jitrace.spi.packfile.Facts;
-import com.jitrace.spi.packfile.FactType;
-import com.jitrace.spi.packfile.Fact;
-import com.jitrace.spi.Unit;
+import com.jitrace.app.extension.editing.OperandReader;
+import com.jitrace.app.extension.editing.PackFileEdits;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.text.Translated;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.Act;
+import com.jitrace.spi.Unit;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.FactType;
+import com.jitrace.spi.packfile.Facts;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.Operand;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.StepDefinition;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dialogs for a field, a step and a kind of file, and the import. Their inputs are plain parameters, like those of a rule's rows: the
@@ -41,7 +41,8 @@ public class RulePartForm {
     /** One entry of a list box. */
     public record Option(String value, String label) {}
 
-    private static final List<String> ENDING_STEPS = List.of("assemble", "disassemble", "take-out", "return", "receive", "unpack");
+    private static final List<String> ENDING_STEPS =
+            List.of("assemble", "disassemble", "take-out", "return", "receive", "unpack");
 
     private final RulesPage page;
     private final RuleSetDraftService drafts;
@@ -91,16 +92,20 @@ public class RulePartForm {
             }
             case "step" ->
                 edited.step(id).ifPresent(step -> {
-                    putCommon(step.label(), edited.page().contains("last." + id + "." + Facts.PASSED), step.closed(), all);
+                    putCommon(
+                            step.label(),
+                            edited.page().contains("last." + id + "." + Facts.PASSED),
+                            step.closed(),
+                            all);
                     all.put("after-sale", tick(step.afterSale()));
                     all.put("ended-by", step.endedBy());
                 });
             default ->
                 edited.fileKind(id).ifPresent(kind -> {
- putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all);
- all.put("certificate", tick(kind.certificate()));
- all.put("by-suppliers", tick(kind.bySuppliers()));
-});
+                    putCommon(kind.label(), edited.page().contains("file." + id), kind.closed(), all);
+                    all.put("certificate", tick(kind.certificate()));
+                    all.put("by-suppliers", tick(kind.bySuppliers()));
+                });
         }
         return all;
     }
@@ -143,9 +148,16 @@ public class RulePartForm {
     /** What a field can belong to; a known field stays where it is. */
     public List<Option> owners() {
         return Stream.concat(
-                        Stream.of("PRODUCT", "LOT").map(target -> new Option(target, shell.say("fields.target." + target))),
-                        Stream.concat(page.steps().stream().map(StepDefinition::id), Stream.of(Act.values()).map(Act::id))
-                                .map(step -> new Option(step, shell.say("own-rules.of-step", page.wording().point(step)))))
+                        Stream.of("PRODUCT", "LOT")
+                                .map(target -> new Option(target, shell.say("fields.target." + target))),
+                        Stream.concat(
+                                        page.steps().stream().map(StepDefinition::id),
+                                        Stream.of(Act.values()).map(Act::id))
+                                .map(step -> new Option(
+                                        step,
+                                        shell.say(
+                                                "own-rules.of-step",
+                                                page.wording().point(step)))))
                 .filter(option -> here.text("id").isEmpty() || has("owner", option.value()))
                 .toList();
     }
@@ -164,11 +176,17 @@ public class RulePartForm {
 
     /** Of the step that the address names. */
     public boolean hasLimits() {
-        return page.file().step(here.text("id")).filter(StepDefinition::hasLimits).isPresent();
+        return page.file()
+                .step(here.text("id"))
+                .filter(StepDefinition::hasLimits)
+                .isPresent();
     }
 
     public List<Option> endingSteps() {
-        return Stream.of(ENDING_STEPS.stream(), page.steps().stream().map(StepDefinition::id), values("ended-by").stream())
+        return Stream.of(
+                        ENDING_STEPS.stream(),
+                        page.steps().stream().map(StepDefinition::id),
+                        values("ended-by").stream())
                 .flatMap(names -> names)
                 .distinct()
                 .filter(name -> !name.equals(here.text("id")))
@@ -179,7 +197,10 @@ public class RulePartForm {
     public @Nullable String saveField() {
         String owner = here.text("owner");
         boolean ofStep = !owner.equals("PRODUCT") && !owner.equals("LOT");
-        FactType type = FieldInput.TYPES.stream().filter(one -> one.name().equals(here.text("type"))).findFirst().orElse(FactType.TEXT);
+        FactType type = FieldInput.TYPES.stream()
+                .filter(one -> one.name().equals(here.text("type")))
+                .findFirst()
+                .orElse(FactType.TEXT);
         boolean number = type == FactType.NUMBER;
         OperandReader limits = new OperandReader(page.wording());
         ListOutcome outcome = drafts.saveField(new FieldInput(
@@ -203,14 +224,25 @@ public class RulePartForm {
                 RulesPage.PAGE,
                 "own-rules.saved",
                 drafts.saveStep(new PackFileEdits.OwnStepInput(
-                        here.text("id"), label(), isTicked("after-sale"), here.texts("ended-by"), isTicked("shown"), isTicked("retired"))));
+                        here.text("id"),
+                        label(),
+                        isTicked("after-sale"),
+                        here.texts("ended-by"),
+                        isTicked("shown"),
+                        isTicked("retired"))));
     }
 
     public @Nullable String saveFileKind() {
         return messages.tell(
                 RulesPage.PAGE,
                 "own-rules.saved",
-                drafts.saveFileKind(new PackFileEdits.FileKindInput(here.text("id"), label(), isTicked("shown"), isTicked("retired"), isTicked("certificate"), isTicked("by-suppliers"))));
+                drafts.saveFileKind(new PackFileEdits.FileKindInput(
+                        here.text("id"),
+                        label(),
+                        isTicked("shown"),
+                        isTicked("retired"),
+                        isTicked("certificate"),
+                        isTicked("by-suppliers"))));
     }
 
     public @Nullable String importFile() throws IOException {
@@ -219,7 +251,9 @@ public class RulePartForm {
         }
         try (InputStream content = file.getInputStream()) {
             return messages.tell(
-                    RulesPage.PAGE, "own-rules.imported", drafts.importFile(content.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
+                    RulesPage.PAGE,
+                    "own-rules.imported",
+                    drafts.importFile(content.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
         }
     }
 

@@ -1,32 +1,32 @@
 package com.jitrace.app.web.console.industry;
 
-import java.util.stream.Stream;
-import com.jitrace.spi.packfile.StepDefinition;
-import java.nio.charset.StandardCharsets;
-import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.extension.editing.RuleWording;
-import com.jitrace.app.extension.editing.RuleSetService;
-import com.jitrace.app.extension.editing.RuleSetPublicationService;
-import com.jitrace.app.extension.editing.RuleSetDraftService;
-import jakarta.enterprise.context.RequestScoped;
-import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.app.extension.PackDescription;
-import java.util.Optional;
-import com.jitrace.spi.packfile.Operand;
-import org.jspecify.annotations.Nullable;
-import jakarta.inject.Named;
-import com.jitrace.spi.packfile.LocalizedText;
-import com.jitrace.app.web.console.form.ListMessages;
-import java.util.List;
-import jakarta.inject.Inject;
-import java.io.IOException;
 import com.jitrace.app.extension.editing.FieldInput;
-import com.jitrace.spi.packfile.FieldDefinition;
-import jakarta.faces.context.FacesContext;
-import jakarta.faces.context.ExternalContext;
+import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
+import com.jitrace.app.extension.editing.RuleSetService;
+import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.extension.ruleset.DryRunResult;
-import java.util.stream.Collectors;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.Unit;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.Operand;
+import com.jitrace.spi.packfile.PackFile;
+import com.jitrace.spi.packfile.StepDefinition;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.ExternalContext;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the brand's own fields, steps and rules, and tries and publishes its draft. */
 @Named
@@ -35,10 +35,17 @@ public class RulesPage {
     static final String PAGE = "rules";
 
     /** @param details its unit, limits or choices, in words */
-    public record FieldRow(FieldDefinition field, String step, String label, String belongsTo, String details, boolean shown) {}
+    public record FieldRow(
+            FieldDefinition field, String step, String label, String belongsTo, String details, boolean shown) {}
 
     /** @param result of the dry run; null before it */
-    public record RuleRow(String id, String text, String sentence, String ifMissing, boolean countsStock, DryRunResult.@Nullable RuleResult result) {}
+    public record RuleRow(
+            String id,
+            String text,
+            String sentence,
+            String ifMissing,
+            boolean countsStock,
+            DryRunResult.@Nullable RuleResult result) {}
 
     private final RuleSetService ruleSets;
     private final RuleSetDraftService drafts;
@@ -49,7 +56,12 @@ public class RulesPage {
     private @Nullable RuleWording wording;
 
     @Inject
-    RulesPage(RuleSetService ruleSets, RuleSetDraftService drafts, RuleSetPublicationService publication, ListMessages messages, Shell shell) {
+    RulesPage(
+            RuleSetService ruleSets,
+            RuleSetDraftService drafts,
+            RuleSetPublicationService publication,
+            ListMessages messages,
+            Shell shell) {
         this.ruleSets = ruleSets;
         this.drafts = drafts;
         this.publication = publication;
@@ -90,8 +102,10 @@ public class RulesPage {
 
     /** What the dry run has covered; "" before it. */
     public String dryRun() {
-        return overview().dryRun()
-                .map(result -> shell.say(result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
+        return overview()
+                .dryRun()
+                .map(result ->
+                        shell.say(result.complete() ? "own-rules.tried" : "own-rules.tried-partly", result.steps()))
                 .orElse("");
     }
 
@@ -100,7 +114,8 @@ public class RulesPage {
     }
 
     public List<RuleRow> rules() {
-        List<DryRunResult.RuleResult> results = overview().dryRun().map(DryRunResult::rules).orElse(List.of());
+        List<DryRunResult.RuleResult> results =
+                overview().dryRun().map(DryRunResult::rules).orElse(List.of());
         return file().rules().stream()
                 .map(rule -> new RuleRow(
                         rule.id(),
@@ -108,7 +123,10 @@ public class RulesPage {
                         wording().sentence(rule),
                         wording().ifMissing(rule),
                         DryRunResult.countsStock(rule),
-                        results.stream().filter(one -> one.rule().equals(rule.id())).findFirst().orElse(null)))
+                        results.stream()
+                                .filter(one -> one.rule().equals(rule.id()))
+                                .findFirst()
+                                .orElse(null)))
                 .toList();
     }
 
@@ -118,7 +136,9 @@ public class RulesPage {
                 .map(example -> shell.say(
                         "own-rules.example",
                         shell.items(example.goods()),
-                        example.step().isEmpty() ? shell.say("own-rules.in-stock") : wording().point(example.step())))
+                        example.step().isEmpty()
+                                ? shell.say("own-rules.in-stock")
+                                : wording().point(example.step())))
                 .toList();
     }
 
@@ -137,7 +157,8 @@ public class RulesPage {
     public List<FieldRow> fields() {
         return Stream.concat(
                         file().fields().stream().map(field -> row(field, "")),
-                        file().steps().stream().flatMap(step -> step.fields().stream().map(field -> row(field, step.id()))))
+                        file().steps().stream()
+                                .flatMap(step -> step.fields().stream().map(field -> row(field, step.id()))))
                 .toList();
     }
 
@@ -145,29 +166,38 @@ public class RulesPage {
         String details = Stream.of(
                         shell.say("fields.type." + field.factType()),
                         field.unit().map(Unit::symbol).orElse(""),
-                        field.min().equals(Operand.NONE) ? "" : shell.say("own-rules.at-least", wording().limit(field.min())),
-                        field.max().equals(Operand.NONE) ? "" : shell.say("own-rules.at-most", wording().limit(field.max())))
+                        field.min().equals(Operand.NONE)
+                                ? ""
+                                : shell.say("own-rules.at-least", wording().limit(field.min())),
+                        field.max().equals(Operand.NONE)
+                                ? ""
+                                : shell.say("own-rules.at-most", wording().limit(field.max())))
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(" · "));
         return new FieldRow(
                 field,
                 step,
                 say(field.label()),
-                step.isEmpty() ? shell.say("fields.target." + field.target()) : wording().point(step),
+                step.isEmpty()
+                        ? shell.say("fields.target." + field.target())
+                        : wording().point(step),
                 details,
                 file().page().contains(FieldInput.fact(field.target(), step, field.id())));
     }
 
     /** @param number of a version; 0 for the draft */
     public @Nullable String export(String number) throws IOException {
-        Optional<String> json = number.matches("[0-9]{1,9}") ? ruleSets.export(Integer.parseInt(number)) : Optional.empty();
+        Optional<String> json =
+                number.matches("[0-9]{1,9}") ? ruleSets.export(Integer.parseInt(number)) : Optional.empty();
         if (json.isEmpty()) {
             return shell.refuse(shell.say("own-rules.no-draft"));
         }
         FacesContext faces = FacesContext.getCurrentInstance();
         ExternalContext response = faces.getExternalContext();
         response.setResponseContentType("application/json");
-        response.setResponseHeader("Content-Disposition", "attachment; filename=\"rules-" + (number.equals("0") ? "draft" : number) + ".json\"");
+        response.setResponseHeader(
+                "Content-Disposition",
+                "attachment; filename=\"rules-" + (number.equals("0") ? "draft" : number) + ".json\"");
         response.getResponseOutputStream().write(json.get().getBytes(StandardCharsets.UTF_8));
         faces.responseComplete();
         return null;
@@ -188,7 +218,8 @@ public class RulesPage {
     /** @param action "try", "publish" or "discard" */
     public @Nullable String draft(String action) {
         return switch (action) {
-            case "try" -> shell.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
+            case "try" ->
+                shell.go(PAGE, publication.startDryRun().isPresent() ? "own-rules.trying" : "own-rules.no-draft");
             case "publish" -> messages.tell(PAGE, "own-rules.published", publication.publish());
             case "discard" -> {
                 drafts.discard();

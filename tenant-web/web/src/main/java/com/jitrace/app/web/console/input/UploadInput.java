@@ -21,7 +21,6 @@ import org.primefaces.component.fileupload.FileUpload;
 public class UploadInput extends FileUpload {
     private static final int MEGABYTES_MAX = 10;
 
-
     public UploadInput() {
         setAuto(true);
         setProcess("@this");
@@ -62,7 +61,11 @@ public class UploadInput extends FileUpload {
                 try (InputStream upload = part.getInputStream()) {
                     PrimeFaces.current()
                             .ajax()
-                            .addCallbackParam("token", sentFiles().keep(new SentFile(upload, Objects.toString(part.getSubmittedFileName(), ""))));
+                            .addCallbackParam(
+                                    "token",
+                                    sentFiles()
+                                            .keep(new SentFile(
+                                                    upload, Objects.toString(part.getSubmittedFileName(), ""))));
                 }
             }
         } catch (IOException | ServletException e) {
@@ -81,7 +84,9 @@ public class UploadInput extends FileUpload {
     @Override
     public void updateModel(FacesContext context) {
         // also null, or a bean that outlives the request would keep the last file
-        getValueExpression("value").setValue(context.getELContext(), sentFiles().find(token(context)).orElse(null));
+        getValueExpression("value")
+                .setValue(
+                        context.getELContext(), sentFiles().find(token(context)).orElse(null));
     }
 
     private String token(FacesContext context) {

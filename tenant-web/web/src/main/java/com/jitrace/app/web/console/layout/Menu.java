@@ -191,7 +191,15 @@ final class Menu {
             case SUPPLIER ->
                 List.of(
                         TODAY,
-                        new Section("parts", "part", "supplies", "partrecords", "attachments", "assemble", "trace", "brands"),
+                        new Section(
+                                "parts",
+                                "part",
+                                "supplies",
+                                "partrecords",
+                                "attachments",
+                                "assemble",
+                                "trace",
+                                "brands"),
                         new Section(
                                 "deliveries", "truck", "deliveries", "despatches", "transports", "sites", "printing"),
                         new Section("notices", "bell", "quality", "questions"));

@@ -2,7 +2,6 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.movement.Ruling;
 import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.web.console.goods.MovementOutcome;

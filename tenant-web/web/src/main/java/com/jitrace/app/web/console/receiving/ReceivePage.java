@@ -3,7 +3,6 @@ package com.jitrace.app.web.console.receiving;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.decision.Decision;
-import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
@@ -172,7 +171,8 @@ public class ReceivePage {
                 word(scan),
                 Stream.of(
                                 decided.ruleTexts().isEmpty() ? sentences(scan).stream() : ofReasons(scan).stream(),
-                                decided.ruleTexts().stream().map(text -> text.in(shell.text().language())),
+                                decided.ruleTexts().stream()
+                                        .map(text -> text.in(shell.text().language())),
                                 decided.findings().stream().map(one -> one.in(shell.text())))
                         .flatMap(some -> some)
                         .toList(),

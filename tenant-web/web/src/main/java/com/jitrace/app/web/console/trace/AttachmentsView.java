@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.trace;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Named;
-import java.util.Map;
-import java.util.List;
-import com.jitrace.chain.entry.ItemName;
-import jakarta.inject.Inject;
-import java.util.HashMap;
-import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Shows the files that count for the item of a trace. */
 @Named

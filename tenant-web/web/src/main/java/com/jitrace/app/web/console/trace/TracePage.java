@@ -193,7 +193,8 @@ public class TracePage {
                             names.party(told.get(i).author()),
                             names.place(told.get(i).region()),
                             shell.minute(told.get(i).happenedAt()),
-                            jumps.getOrDefault(i, ""), ways.files(told.get(i))))
+                            jumps.getOrDefault(i, ""),
+                            ways.files(told.get(i))))
                     .toList();
         }
         return way;

@@ -53,7 +53,10 @@ public class WayView {
 
     /** The labels and hashes of a step's files. */
     List<LabelledValue> files(ItemEvent step) {
-        return packSteps.stored(step, shell.text().language()).map(OfferingSteps.StoredStep::files).orElse(List.of());
+        return packSteps
+                .stored(step, shell.text().language())
+                .map(OfferingSteps.StoredStep::files)
+                .orElse(List.of());
     }
 
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */

@@ -1,21 +1,20 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.web.rest.FindingAnswer;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.goods.movement.Ruling;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -24,6 +23,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
@@ -60,8 +60,12 @@ public class FinalChecksResource {
     public Response check(FinalCheckRequest request, @BeanParam AnswerLanguage language) {
         Ruling ruling = checking.release(request.codes(), request.words().orElse(""));
         // a program that was written before own rules expects 204 whatever a pack finds
-        if (ruling.refusals().isEmpty() && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(OwnRules.PACK))) {
-            return Response.ok(new FinalCheckFindings(ruling.findings().stream().map(finding -> FindingAnswer.of(finding, language.chosen())).toList())).build();
+        if (ruling.refusals().isEmpty()
+                && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(OwnRules.PACK))) {
+            return Response.ok(new FinalCheckFindings(ruling.findings().stream()
+                            .map(finding -> FindingAnswer.of(finding, language.chosen()))
+                            .toList()))
+                    .build();
         }
         List<Answers.Fault> faults = ruling.refusals().stream()
                 .map(refusal -> new Answers.Fault(

@@ -1,28 +1,28 @@
 package com.jitrace.app.web.rest.attachment;
 
-import com.jitrace.app.text.Translated;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import jakarta.ws.rs.core.Response;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.ws.rs.POST;
-import java.util.Optional;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import com.jitrace.app.web.security.operation.NeedsScope;
-import java.util.List;
-import java.io.InputStream;
-import jakarta.inject.Inject;
-import jakarta.ws.rs.Consumes;
-import com.jitrace.app.web.security.operation.BodyLimit;
-import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.goods.media.ArchiveEntry;
+import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.organisation.account.Allowed;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.text.Translated;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.security.operation.BodyLimit;
+import com.jitrace.app.web.security.operation.NeedsScope;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** ZIP files whose documents and pictures the cells of a sheet name. */
 @Path("archives")
@@ -31,7 +31,10 @@ import jakarta.ws.rs.core.MediaType;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ArchivesResource {
     public record ArchiveAnswer(
-            @Schema(description = "For the parameter archive of an import, within six days") String id, List<ArchivedFile> files) {}
+            @Schema(description = "For the parameter archive of an import, within six days")
+            String id,
+
+            List<ArchivedFile> files) {}
 
     public record ArchivedFile(
             String name,
@@ -39,7 +42,9 @@ public class ArchivesResource {
             @Schema(description = "Why it was not stored") Optional<String> refusal) {
         static ArchivedFile of(ArchiveEntry entry) {
             return new ArchivedFile(
-                    entry.name(), Optional.of(entry.hash()).filter(hash -> !hash.isEmpty()), entry.refusal().map(Translated::english));
+                    entry.name(),
+                    Optional.of(entry.hash()).filter(hash -> !hash.isEmpty()),
+                    entry.refusal().map(Translated::english));
         }
     }
 
@@ -59,9 +64,12 @@ public class ArchivesResource {
         return switch (archiveService.upload(upload)) {
             case ArchiveService.Stored stored ->
                 Response.status(Response.Status.CREATED)
-                        .entity(new ArchiveAnswer(stored.id(), stored.entries().stream().map(ArchivedFile::of).toList()))
+                        .entity(new ArchiveAnswer(
+                                stored.id(),
+                                stored.entries().stream().map(ArchivedFile::of).toList()))
                         .build();
-            case ArchiveService.Refused refused -> Answers.notImported(refused.why().key(), refused.why());
+            case ArchiveService.Refused refused ->
+                Answers.notImported(refused.why().key(), refused.why());
         };
     }
 }

@@ -1,29 +1,38 @@
 package com.jitrace.app.web.rest.attachment;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import java.util.Optional;
-import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.supply.attachment.AttachmentRow;
+import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.supply.attachment.FileAttachment;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "A file on items, a lot or a heat")
 public record AttachmentAnswer(
-        @Schema(description = "The doc of its note on the chain") String id,
+        @Schema(description = "The doc of its note on the chain")
+        String id,
+
         String kind,
         @Schema(description = "Download it from /partfiles") String sha256,
         String name,
         @Schema(description = "Like 7F3KQ/0-11") Optional<String> items,
         @Schema(description = "Its label") Optional<String> lot,
         Optional<String> heat,
-        @Schema(description = "The party that made the heat") Optional<String> supplier,
+
+        @Schema(description = "The party that made the heat")
+        Optional<String> supplier,
+
         @Schema(description = "The party that attached it") String author,
         String authorName,
         @Schema(description = "Milliseconds since 1970") long addedAt,
-        @Schema(description = "The index of its note in the chain's log, once that is final") Optional<Long> entry,
+
+        @Schema(description = "The index of its note in the chain's log, once that is final")
+        Optional<Long> entry,
+
         Optional<Long> withdrawnAt) {
     static AttachmentAnswer of(AttachmentRow row) {
         FileAttachment one = row.attachment();
-        Optional<AttachmentSubject.Heat> heat = one.subject() instanceof AttachmentSubject.Heat named ? Optional.of(named) : Optional.empty();
+        Optional<AttachmentSubject.Heat> heat =
+                one.subject() instanceof AttachmentSubject.Heat named ? Optional.of(named) : Optional.empty();
         return new AttachmentAnswer(
                 one.id(),
                 one.kind(),

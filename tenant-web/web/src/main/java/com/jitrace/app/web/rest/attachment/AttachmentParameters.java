@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.attachment;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
 import jakarta.ws.rs.QueryParam;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of a sheet of attachments. */
 public class AttachmentParameters {

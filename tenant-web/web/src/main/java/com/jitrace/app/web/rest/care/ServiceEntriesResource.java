@@ -1,8 +1,5 @@
 package com.jitrace.app.web.rest.care;
 
-import java.util.List;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.consumer.service.ReplacingParts;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.WorkshopSaleService;
@@ -12,7 +9,9 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.PartSwap;
 import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.FindingAnswer;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.Requests;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,6 +23,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -117,7 +117,12 @@ public class ServiceEntriesResource {
     public Response replace(PartReplacement request) {
         return switch (replacing.replace(request.code(), request.oldPart(), request.newPart())) {
             case SwappingParts.Swapped swapped ->
-                Response.ok(new PartReplaced(swapped.recall(), Answers.unlessEmpty(swapped.findings().stream().map(finding -> FindingAnswer.of(finding, Language.ENGLISH)).toList()))).build();
+                Response.ok(new PartReplaced(
+                                swapped.recall(),
+                                Answers.unlessEmpty(swapped.findings().stream()
+                                        .map(finding -> FindingAnswer.of(finding, Language.ENGLISH))
+                                        .toList())))
+                        .build();
             case SwappingParts.NotSwapped not -> Answers.recorded(new Recorded.NotRecorded(not.refusals()));
         };
     }

@@ -1,6 +1,5 @@
 package com.jitrace.app.web.rest.code;
 
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import com.jitrace.app.goods.adoption.AdoptingSerials;
 import com.jitrace.app.goods.adoption.ListingAdoptions;
 import com.jitrace.app.goods.adoption.PermittingSerials;
@@ -38,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Serials that JiTrace did not make. */

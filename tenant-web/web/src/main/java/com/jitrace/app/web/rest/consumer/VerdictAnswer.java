@@ -101,12 +101,23 @@ public record VerdictAnswer(
             String label, Optional<String> made, Optional<String> expires, Optional<String> bestBefore) {}
 
     public record VerdictFact(
-            @Schema(description = "As in the brand's rules, like last.test.passed or file.picture") String name,
-            @Schema(description = "As it is stored; of a file, its SHA-256") String value,
-            @Schema(description = "The index of its step or note in the chain's log") long entry,
+            @Schema(description = "As in the brand's rules, like last.test.passed or file.picture")
+            String name,
+
+            @Schema(description = "As it is stored; of a file, its SHA-256")
+            String value,
+
+            @Schema(description = "The index of its step or note in the chain's log")
+            long entry,
+
             String label,
-            @Schema(description = "The value in words; of a file, its kind and size") String text,
-            @Schema(description = "Of a file: its path on this server, as long as the brand shows it") Optional<String> address,
+
+            @Schema(description = "The value in words; of a file, its kind and size")
+            String text,
+
+            @Schema(description = "Of a file: its path on this server, as long as the brand shows it")
+            Optional<String> address,
+
             Optional<String> mediaType) {}
 
     public record VerdictMedia(

@@ -1,11 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
-import java.util.Map;
-import java.util.stream.Collectors;
-import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.receiving.ComparingParts;
@@ -13,8 +9,12 @@ import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.Answers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(
@@ -98,11 +98,18 @@ public record GateScanAnswer(
             String serial,
             String lot,
             @Schema(description = "Like length 10.2 mm") List<String> values,
-            @Schema(description = "Those that are here for the part, its lot or its heat") List<GatePartFile> files) {}
 
-    public record GatePartFile(@Schema(description = "Its kind in words, by the languages en and zh-CN") Map<String, String> label, String sha256) {
+            @Schema(description = "Those that are here for the part, its lot or its heat")
+            List<GatePartFile> files) {}
+
+    public record GatePartFile(
+            @Schema(description = "Its kind in words, by the languages en and zh-CN")
+            Map<String, String> label,
+
+            String sha256) {
         static GatePartFile of(AttachmentReader.ItemFile file) {
-            return new GatePartFile(Language.CONSOLE.stream().collect(Collectors.toMap(Language::tag, file.kind()::in)), file.file());
+            return new GatePartFile(
+                    Language.CONSOLE.stream().collect(Collectors.toMap(Language::tag, file.kind()::in)), file.file());
         }
     }
 
@@ -127,15 +134,21 @@ public record GateScanAnswer(
         }
     }
 
-    static GateScanAnswer of(ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
+    static GateScanAnswer of(
+            ScanningParts.Decided decided, Optional<ComparingParts.PartOnRecord> onRecord, Language language) {
         GateScan scan = decided.scan();
         return new GateScanAnswer(
                 scan.clientId(),
                 scan.item().map(StoredGateDecision::name).orElse(""),
                 scan.decision().name(),
                 decided.product(),
-                onRecord.map(
-                        one -> new GatePartRecord(one.picture(), one.maker(), one.serial(), one.lot(), one.values(), one.files().stream().map(GatePartFile::of).toList())),
+                onRecord.map(one -> new GatePartRecord(
+                        one.picture(),
+                        one.maker(),
+                        one.serial(),
+                        one.lot(),
+                        one.values(),
+                        one.files().stream().map(GatePartFile::of).toList())),
                 Optional.empty(),
                 Optional.of(scan.id()),
                 Optional.of(scan.gateId()),
@@ -151,7 +164,9 @@ public record GateScanAnswer(
                 Optional.of(scan.decidedAt()),
                 Optional.of(scan.decidedByName()),
                 Optional.of(GateDeviation.of(decided.findings())),
-                Answers.unlessEmpty(decided.ruleTexts().stream().map(text -> text.in(language)).toList()),
+                Answers.unlessEmpty(decided.ruleTexts().stream()
+                        .map(text -> text.in(language))
+                        .toList()),
                 Optional.of(decided.toMeasure()),
                 Optional.of(scan.reasons().contains(Reason.MISTYPED) && LabelText.suggestsOtherKeyboard(scan.seen())),
                 Optional.of(decided.again()),

@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.text.Language;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.receiving.ComparingParts;
 import com.jitrace.app.supply.receiving.DecidedScans;
 import com.jitrace.app.supply.receiving.ScanningParts;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -53,9 +53,11 @@ public class GateScansResource {
             operationId = "scanAtGate",
             summary = "Judge scanned parts",
             description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
-    public GateScansAnswer scan(@PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
-        return new GateScansAnswer(
-                scanning.scan(gate, request.all()).stream().map(answer -> answer(answer, language.chosen())).toList());
+    public GateScansAnswer scan(
+            @PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
+        return new GateScansAnswer(scanning.scan(gate, request.all()).stream()
+                .map(answer -> answer(answer, language.chosen()))
+                .toList());
     }
 
     private GateScanAnswer answer(ScanningParts.Answer answer, Language language) {

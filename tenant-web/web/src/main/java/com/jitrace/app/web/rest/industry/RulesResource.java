@@ -1,40 +1,40 @@
 package com.jitrace.app.web.rest.industry;
 
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import com.jitrace.app.text.Texts;
-import java.nio.charset.StandardCharsets;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import com.jitrace.app.extension.editing.RuleWording;
-import com.jitrace.app.extension.ruleset.RuleSetVersion;
-import com.jitrace.app.extension.editing.RuleSetService;
-import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
+import com.jitrace.app.extension.editing.RuleSetPublicationService;
+import com.jitrace.app.extension.editing.RuleSetService;
+import com.jitrace.app.extension.editing.RuleWording;
+import com.jitrace.app.extension.ruleset.DryRunResult;
+import com.jitrace.app.extension.ruleset.RuleSetVersion;
+import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import jakarta.ws.rs.core.Response;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.ListAnswer;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.rest.ListAnswer;
-import java.util.List;
-import java.io.InputStream;
-import jakarta.inject.Inject;
-import java.io.IOException;
-import jakarta.ws.rs.GET;
-import com.jitrace.app.extension.ruleset.DryRunResult;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.BeanParam;
-import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.organisation.account.Allowed;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.NotFoundException;
 
 /** The signed-in brand's own fields, steps and rules as a pack file. */
 @Path("rules")
@@ -47,19 +47,29 @@ public class RulesResource {
     public record RuleSetAnswer(
             @Schema(description = "The newest first") List<RuleSetVersionAnswer> versions,
             boolean hasDraft,
-            @Schema(description = "Of the draft, or else of the newest version") List<RuleAnswer> rules,
-            @Schema(description = "The steps that the draft's dry run has replayed; absent until it is done") Optional<Long> replayedSteps) {}
+
+            @Schema(description = "Of the draft, or else of the newest version")
+            List<RuleAnswer> rules,
+
+            @Schema(description = "The steps that the draft's dry run has replayed; absent until it is done")
+            Optional<Long> replayedSteps) {}
 
     public record RuleSetVersionAnswer(
             int version,
             RuleSetVersion.VersionState state,
-            @Schema(description = "The doc of its note; absent if it changed only fields") Optional<String> commitment) {}
+
+            @Schema(description = "The doc of its note; absent if it changed only fields")
+            Optional<String> commitment) {}
 
     public record RuleAnswer(
             String id,
             String sentence,
-            @Schema(description = "In the dry run: the steps at which it fires") Optional<Long> steps,
-            @Schema(description = "In the dry run: the unsold items that it stops, if they can be counted") Optional<Long> stock) {}
+
+            @Schema(description = "In the dry run: the steps at which it fires")
+            Optional<Long> steps,
+
+            @Schema(description = "In the dry run: the unsold items that it stops, if they can be counted")
+            Optional<Long> stock) {}
 
     public record RuleDryRunAnswer(String job) {}
 
@@ -80,7 +90,9 @@ public class RulesResource {
         return new RuleSetAnswer(
                 overview.versions().stream()
                         .map(version -> new RuleSetVersionAnswer(
-                                version.number(), version.state(), Optional.of(version.commitment()).filter(one -> !one.isEmpty())))
+                                version.number(),
+                                version.state(),
+                                Optional.of(version.commitment()).filter(one -> !one.isEmpty())))
                         .toList(),
                 overview.draft().isPresent(),
                 overview.edited().rules().stream()
@@ -89,7 +101,12 @@ public class RulesResource {
                                     .flatMap(run -> run.rules().stream())
                                     .filter(one -> one.rule().equals(rule.id()))
                                     .findFirst();
-                            return new RuleAnswer(rule.id(), wording.sentence(rule), result.map(DryRunResult.RuleResult::steps), result.filter(one -> DryRunResult.countsStock(rule)).map(DryRunResult.RuleResult::stock));
+                            return new RuleAnswer(
+                                    rule.id(),
+                                    wording.sentence(rule),
+                                    result.map(DryRunResult.RuleResult::steps),
+                                    result.filter(one -> DryRunResult.countsStock(rule))
+                                            .map(DryRunResult.RuleResult::stock));
                         })
                         .toList(),
                 overview.dryRun().map(DryRunResult::steps));
@@ -98,9 +115,18 @@ public class RulesResource {
     @GET
     @Path("versions/{version}")
     @Operation(operationId = "exportRuleSet", summary = "Download a version as a pack file; 0 is the draft")
-    @APIResponse(responseCode = "200", description = "The pack file", content = @Content(mediaType = "application/json", schema = @Schema(type = SchemaType.OBJECT, description = PACK_FILE)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The pack file",
+            content =
+                    @Content(
+                            mediaType = "application/json",
+                            schema = @Schema(type = SchemaType.OBJECT, description = PACK_FILE)))
     public Response export(@PathParam("version") int version) {
-        return Response.ok(ruleSets.export(version).orElseThrow(NotFoundException::new).getBytes(StandardCharsets.UTF_8)).build();
+        return Response.ok(ruleSets.export(version)
+                        .orElseThrow(NotFoundException::new)
+                        .getBytes(StandardCharsets.UTF_8))
+                .build();
     }
 
     @POST
@@ -109,7 +135,18 @@ public class RulesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "importRuleSet", summary = "Replace the draft by a pack file")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
-    public Response importFile(@RequestBody(content = @Content(mediaType = "application/json", schema = @Schema(type = SchemaType.STRING, format = "binary", description = PACK_FILE))) InputStream file) throws IOException {
+    public Response importFile(
+            @RequestBody(
+                            content =
+                                    @Content(
+                                            mediaType = "application/json",
+                                            schema =
+                                                    @Schema(
+                                                            type = SchemaType.STRING,
+                                                            format = "binary",
+                                                            description = PACK_FILE)))
+                    InputStream file)
+            throws IOException {
         return ListAnswer.of(drafts.importFile(file.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
     }
 
@@ -119,7 +156,8 @@ public class RulesResource {
     @Operation(operationId = "tryRuleSet", summary = "Start the dry run of the draft")
     @APIResponseSchema(value = RuleDryRunAnswer.class, responseCode = "202")
     public Response dryRun() {
-        return publication.startDryRun()
+        return publication
+                .startDryRun()
                 .map(job -> Response.accepted(new RuleDryRunAnswer(job.id())).build())
                 .orElseGet(() -> ListAnswer.of(ListOutcome.NotStored.of("", "own-rules.no-draft")));
     }

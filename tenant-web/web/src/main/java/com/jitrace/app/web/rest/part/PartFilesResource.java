@@ -56,7 +56,10 @@ public class PartFilesResource {
             operationId = "getPartFile",
             summary = "Download a document or picture",
             description = "A file of this organisation's parts, attachments or steps, whether uploaded or received.")
-    @APIResponse(responseCode = "200", description = "The file", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
+    @APIResponse(
+            responseCode = "200",
+            description = "The file",
+            content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
     public Response find(@PathParam("sha256") String hash) {
         return answer(files.find(hash).orElseThrow(Requests::notFound));
     }

@@ -1,18 +1,19 @@
 package com.jitrace.app.web.console.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.ZoneOffset;
-import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import jakarta.faces.model.SelectItem;
-import com.jitrace.app.text.Language;
+
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.TestBrand;
+import jakarta.faces.model.SelectItem;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
 
 class PreviewFormIT {
     @Test
@@ -30,7 +31,10 @@ class PreviewFormIT {
                 .startsWith("Marks rows that are not recorded", "Not used, and record these rows");
         for (Language language : Language.CONSOLE) {
             Texts texts = Texts.in(language);
-            assertThat(new PreviewForm(preview.check(), texts).faults().getFirst().advice())
+            assertThat(new PreviewForm(preview.check(), texts)
+                            .faults()
+                            .getFirst()
+                            .advice())
                     .contains(texts.say("movements.leave-out"))
                     .doesNotContain("REST", "ignore=");
         }

@@ -1,15 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.pagefact.PageFact;
-import com.jitrace.spi.packfile.PackFile;
-import com.jitrace.app.extension.OwnRules;
-import com.jitrace.spi.packfile.LocalizedText;
-import com.jitrace.spi.packfile.FileKind;
-import com.jitrace.app.goods.media.kind.Kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.ItemLabel;
@@ -19,6 +14,7 @@ import com.jitrace.app.consumer.verification.Samples;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.Gtin;
@@ -28,12 +24,16 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
+import com.jitrace.spi.packfile.FileKind;
+import com.jitrace.spi.packfile.LocalizedText;
+import com.jitrace.spi.packfile.PackFile;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -127,10 +127,8 @@ class DescribedAnswersTest {
                 new PackReasons(
                         List.of(),
                         List.of(new PackFinding(
-                                "food",
-                                Finding.Severity.WARN,
-                                "food.warm",
-                                new Translated("Kept too warm.", "温度过高。"))), List.of(picture())));
+                                "food", Finding.Severity.WARN, "food.warm", new Translated("Kept too warm.", "温度过高。"))),
+                        List.of(picture())));
     }
 
     private static Verdict.Step step(long leaf, String act) {
@@ -142,9 +140,16 @@ class DescribedAnswersTest {
     }
 
     private static PageFact picture() {
-        OwnRules rules = new OwnRules(1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
+        OwnRules rules = new OwnRules(
+                1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
         String hash = "a".repeat(64);
         PageFact.File file = new PageFact.File(Kind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
-        return new PageFact(rules, rules.pack().facts().find("file.picture").orElseThrow(), hash, 6, List.of("{}"), Optional.of(file));
+        return new PageFact(
+                rules,
+                rules.pack().facts().find("file.picture").orElseThrow(),
+                hash,
+                6,
+                List.of("{}"),
+                Optional.of(file));
     }
 }

@@ -79,13 +79,15 @@ class FileValuesIT {
         String dryRun = "dry-runs/adoptions?gtin=" + gtin;
         for (String file : List.of("Label 1 2", "产品编号 1 3", "Tag 501 502", "编号 001 002", "标签 1. 2.")) {
             String[] words = file.split(" ", -1);
-            assertThat(ADMIN.csv(dryRun, "S/N," + words[0], words[1] + ",QX10001", words[2] + ",QX10002").text())
+            assertThat(ADMIN.csv(dryRun, "S/N," + words[0], words[1] + ",QX10001", words[2] + ",QX10002")
+                            .text())
                     .as(file)
                     .contains("table.column-unclear");
         }
         ADMIN.csv(adoptions, "S/N,Date", "501,20270101", "502,20270102").expect(200);
 
-        ADMIN.csv(adoptions + "&column=serial:Plate", "serial,Plate", "RM1001,7").expect(200);
+        ADMIN.csv(adoptions + "&column=serial:Plate", "serial,Plate", "RM1001,7")
+                .expect(200);
         assertThat(ADMIN.csv(adoptions, "serial,Plate", "RM1002,1", "RM1003,2").faults())
                 .containsExactly("table.column-unclear");
     }
@@ -101,12 +103,16 @@ class FileValuesIT {
     void aSecondNameDoesNotCollideWithTheUsualOne() {
         ADMIN.certified(ADMIN.csv("products", "69码,商品条码,名称,商品编码,产品编号", "1," + gtin + ",水壶,A1,B1"));
         assertThat(ADMIN.get("products?gtin=" + gtin).text()).contains("水壶");
-        ADMIN.csv(adoptions, "序列号,条码,69码,国际条码", "QS1," + gtin + "," + gtin + "," + gtin).expect(200);
+        ADMIN.csv(adoptions, "序列号,条码,69码,国际条码", "QS1," + gtin + "," + gtin + "," + gtin)
+                .expect(200);
 
         Batch jars = BRAND.issued(BRAND.product("Jar"), 1);
         String vouchers = "campaigns/" + BRAND.offerVouchers(jars, "A") + "/vouchers";
         assertThat(Stream.of("券号,兑换码\nQ1001,", "code\n"))
-                .map(start -> ADMIN.csv(vouchers, start + jars.ref() + "-B").expect(200).object().getInt("added"))
+                .map(start -> ADMIN.csv(vouchers, start + jars.ref() + "-B")
+                        .expect(200)
+                        .object()
+                        .getInt("added"))
                 .containsExactly(1, 0);
     }
 
@@ -120,7 +126,8 @@ class FileValuesIT {
                         "2-Jan", "table.no-identifier",
                         "END", "table.no-identifier",
                         "'RL1009", "table.apostrophe")
-                .forEach((line, fault) -> assertThat(ADMIN.csv(lists, "serial", "RL1000", line).faults())
+                .forEach((line, fault) -> assertThat(
+                                ADMIN.csv(lists, "serial", "RL1000", line).faults())
                         .containsExactly(fault));
         String[] longer = Stream.concat(IntStream.range(0, 2_100).mapToObj(at -> "RL" + at), Stream.of("10%"))
                 .toArray(String[]::new);
@@ -140,7 +147,8 @@ class FileValuesIT {
         APPLICATION.settleAndPublish();
         String row = tea.code(0) + ",华南茶行,";
 
-        assertThat(ADMIN.csv("imports?act=ship", "code,to,单据日期,发货日期,批次", row + "2020-01-01,2020-01-02,1").text())
+        assertThat(ADMIN.csv("imports?act=ship", "code,to,单据日期,发货日期,批次", row + "2020-01-01,2020-01-02,1")
+                        .text())
                 .contains("\"good\":1", "table.untimed", "table.no-such-lot");
         assertThat(faults("ship&column=at:Belegdatum", "code,to,Belegdatum", row + "01.01.2020"))
                 .containsExactly("2 TIME_WINDOW");

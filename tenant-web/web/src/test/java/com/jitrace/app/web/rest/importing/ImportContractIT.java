@@ -44,7 +44,9 @@ class ImportContractIT {
 
     /** For each mark, columns that give it to the second row: the header, and the cells of both rows. */
     private static final Map<RowMark, List<String>> MARKS = Map.ofEntries(
-            entry(RowMark.VOIDED, List.of("作废状态|未作废|已作废", "Remark||VOID - wrong address", "是否有效|是|否", "备注|不可作废|1月3日作废")),
+            entry(
+                    RowMark.VOIDED,
+                    List.of("作废状态|未作废|已作废", "Remark||VOID - wrong address", "是否有效|是|否", "备注|不可作废|1月3日作废")),
             entry(RowMark.CANCELLED, List.of("Cancelled at||2026-03-01 10:00")),
             entry(RowMark.WITHDRAWN, List.of("Active|TRUE|FALSE")),
             entry(RowMark.REJECTED, List.of("QA|合格|不合格")),

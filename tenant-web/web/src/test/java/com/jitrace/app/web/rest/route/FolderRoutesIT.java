@@ -112,7 +112,11 @@ class FolderRoutesIT {
     @Test
     void aRouteLeavesOutTheColumnsOfItsSetting() throws IOException {
         Batch wine = BRAND.released(PRODUCT, 1);
-        try (TestRoute route = TestRoute.of(BRAND.admin, "tables-in", "FOLDER", Body.of("act", "sell").and("on-fault", "nothing").and("ignore", "Note, Remark"))) {
+        try (TestRoute route = TestRoute.of(
+                BRAND.admin,
+                "tables-in",
+                "FOLDER",
+                Body.of("act", "sell").and("on-fault", "nothing").and("ignore", "Note, Remark"))) {
             route.folder().drop("day.csv", HEADER + ",Remark", wine.code(0) + ",DE-HH,void");
             route.runToEnd();
             assertThat(route.summary()).containsExactly("day.csv RECORDED 1 []");

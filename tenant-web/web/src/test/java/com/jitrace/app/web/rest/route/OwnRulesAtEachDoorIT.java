@@ -1,16 +1,17 @@
 package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestRules;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import java.util.function.Supplier;
+
 import com.jitrace.app.organisation.account.Role;
-import java.util.Map;
-import java.util.List;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestRules;
 import com.jitrace.app.web.testing.Batch;
-import org.junit.jupiter.api.BeforeAll;
+import com.jitrace.app.web.testing.TestBrand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -48,9 +49,15 @@ class OwnRulesAtEachDoorIT {
         }
         for (StoryStep step : List.of(shipment(pumps, 1), sale(pumps, 1))) {
             BRAND.admin.record("steps", test(pumps, 1, "25").command());
-            long failed = BRAND.admin.post("steps", test(pumps, 1, "23.9").command())
-                    .expect(202).object().getJsonArray("submissions").getJsonNumber(0).longValue();
-            assertThat(BRAND.admin.read("submissions/" + failed).getString("state")).isNotEqualTo("FINAL");
+            long failed = BRAND.admin
+                    .post("steps", test(pumps, 1, "23.9").command())
+                    .expect(202)
+                    .object()
+                    .getJsonArray("submissions")
+                    .getJsonNumber(0)
+                    .longValue();
+            assertThat(BRAND.admin.read("submissions/" + failed).getString("state"))
+                    .isNotEqualTo("FINAL");
             assertThat(through(door, step)).isEqualTo("refused [untested]");
         }
         assertThat(through(door, test(pumps, 0, "3"))).isEqualTo("recorded [not-passed]");

@@ -1,28 +1,29 @@
 package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.jitrace.app.testing.TestRules;
-import com.jitrace.app.web.testing.TestPartner;
-import com.jitrace.app.web.testing.TestBrand;
-import com.jitrace.app.testing.TestApplication;
-import org.junit.jupiter.api.Test;
+
+import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestRules;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.Dossiers;
 import com.jitrace.app.web.testing.Reply;
-import java.util.Map;
-import java.util.List;
+import com.jitrace.app.web.testing.SampleFiles;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import com.jitrace.chain.merkle.Hash;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import com.jitrace.chain.merkle.Hash;
-import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.web.testing.Dossiers;
-import com.jitrace.app.organisation.tenancy.Databases;
-import org.junit.jupiter.api.BeforeEach;
-import com.jitrace.app.web.testing.Batch;
-import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.testing.Body;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A partner records a brand's own step with a report, by each door. */
 class StepFilesIT {
@@ -47,7 +48,10 @@ class StepFilesIT {
     }
 
     private Body tasting() {
-        return Body.codes(tins.code(0)).and("step", "x.tasting").and("attributes", Body.of("x.report", hash)).in(TestPartner.REGION);
+        return Body.codes(tins.code(0))
+                .and("step", "x.tasting")
+                .and("attributes", Body.of("x.report", hash))
+                .in(TestPartner.REGION);
     }
 
     private void assertBrandHasTheReport() throws IOException {
@@ -77,11 +81,15 @@ class StepFilesIT {
     void aStepIsRefusedWhileTheBrandHasNoRoomForItsFile() {
         SampleFiles.upload(LAB.distributor, report);
         Databases databases = APPLICATION.the(Databases.class);
-        databases.of(BRAND.organisation.id(), Sql.of("UPDATE media_space SET bytes = bytes + ?", TakingFiles.SPACE_BYTES_MAX)::update);
+        databases.of(
+                BRAND.organisation.id(),
+                Sql.of("UPDATE media_space SET bytes = bytes + ?", TakingFiles.SPACE_BYTES_MAX)::update);
         try {
             assertThat(LAB.distributor.post("steps", tasting()).faults()).containsExactly("attachment.no-space");
         } finally {
-            databases.of(BRAND.organisation.id(), Sql.of("UPDATE media_space SET bytes = bytes - ?", TakingFiles.SPACE_BYTES_MAX)::update);
+            databases.of(
+                    BRAND.organisation.id(),
+                    Sql.of("UPDATE media_space SET bytes = bytes - ?", TakingFiles.SPACE_BYTES_MAX)::update);
         }
         APPLICATION.settleAndPublish();
         assertThat(tins.acts(0)).doesNotContain("observe");
@@ -89,17 +97,26 @@ class StepFilesIT {
 
     @Test
     void anImportNamesItInAZipFile() throws IOException {
-        String sheet = "code,step,x.report\n" + tins.code(0) + ",x.tasting,report.pdf\n" + tins.code(1) + ",x.tasting,second.pdf\n" + tins.code(2) + ",x.tasting,other.pdf\n";
-        assertThat(LAB.distributor.csv("imports?act=step", sheet).expect(201).rows("faults")).hasSize(3).allMatch(fault -> fault.toString().contains("ZIP file"));
+        String sheet = "code,step,x.report\n" + tins.code(0) + ",x.tasting,report.pdf\n" + tins.code(1)
+                + ",x.tasting,second.pdf\n" + tins.code(2) + ",x.tasting,other.pdf\n";
+        assertThat(LAB.distributor.csv("imports?act=step", sheet).expect(201).rows("faults"))
+                .hasSize(3)
+                .allMatch(fault -> fault.toString().contains("ZIP file"));
 
         byte[] second = SampleFiles.document("second");
         String archive = SampleFiles.archive(LAB.distributor, Map.of("report.pdf", report, "second.pdf", second));
-        JsonObject run = LAB.distributor.csv("imports?act=step&archive=" + archive, sheet).expect(201).object();
+        JsonObject run = LAB.distributor
+                .csv("imports?act=step&archive=" + archive, sheet)
+                .expect(201)
+                .object();
         assertThat(Reply.rows(run, "faults")).singleElement().asString().contains("The ZIP file has no “other.pdf”");
-        LAB.distributor.post("imports/" + run.getString("id") + "/commits", Body.of("leaveOut", true)).expect(202);
+        LAB.distributor
+                .post("imports/" + run.getString("id") + "/commits", Body.of("leaveOut", true))
+                .expect(202);
 
         assertBrandHasTheReport();
-        assertThat(Dossiers.checked(BRAND.user, tins.code(1))).containsEntry(Hash.over(second).hex(), second);
+        assertThat(Dossiers.checked(BRAND.user, tins.code(1)))
+                .containsEntry(Hash.over(second).hex(), second);
     }
 
     @Test
@@ -121,7 +138,10 @@ class StepFilesIT {
                 .and("bizStep", "urn:jitrace:step:x.tasting")
                 .and("epcList", List.of(Epc.HOST + "/01/" + tins.gtin() + "/21/" + tins.code(0)))
                 .and("jitrace:x.report", hash);
-        String job = LAB.distributor.post("/epcis/capture", StoryStep.document(event)).expect(202).header("Location");
+        String job = LAB.distributor
+                .post("/epcis/capture", StoryStep.document(event))
+                .expect(202)
+                .header("Location");
         do {
             APPLICATION.settleAndPublish();
         } while (APPLICATION.advanceEpcis());
