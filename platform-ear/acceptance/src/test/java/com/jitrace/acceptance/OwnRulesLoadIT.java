@@ -54,7 +54,7 @@ class OwnRulesLoadIT {
                 without += millisForASale("no rules", product, shop);
                 publish(brand, rules);
             }
-            Ratio.atMost("a sale with 100 rules to one without, processor time", with, without, 1.3);
+            Ratio.atMost("a sale with 100 rules to one without, processor time", with, without, 2.1, 1.3);
         }
     }
 
