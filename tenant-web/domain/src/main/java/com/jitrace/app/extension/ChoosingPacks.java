@@ -75,7 +75,7 @@ public class ChoosingPacks {
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
             choice.store(session);
-            new PackCursor(session).followChoices(packs.of(session).own().file());
+            new PackCursorRepository(session).followChoices(packs.of(session).own().file());
             return new ListOutcome.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.goods.catalogue.ApplicantProducts;
+import com.jitrace.app.goods.catalogue.ApplicantProductRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -18,11 +18,11 @@ class Applications {
 
     private final Databases databases;
     private final MailingApplicants applicants;
-    private final ApplicantProducts products;
+    private final ApplicantProductRepository applicantProductRepository;
 
     @Inject
-    Applications(Databases databases, MailingApplicants applicants, ApplicantProducts products) {
-        this.products = products;
+    Applications(Databases databases, MailingApplicants applicants, ApplicantProductRepository applicantProductRepository) {
+        this.applicantProductRepository = applicantProductRepository;
         this.databases = databases;
         this.applicants = applicants;
     }
@@ -99,6 +99,6 @@ class Applications {
     /** Gives the brand that a proposal with this content admits the products of its application. */
     void handOverProducts(CanonicalJson content) {
         content.optionalText("application")
-                .ifPresent(id -> products.handOver(id, new OrganisationId(content.text("organisation"))));
+                .ifPresent(id -> applicantProductRepository.handOver(id, new OrganisationId(content.text("organisation"))));
     }
 }

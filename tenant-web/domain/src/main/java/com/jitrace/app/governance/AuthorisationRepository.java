@@ -1,10 +1,10 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Revoke;
 import jakarta.enterprise.context.Dependent;
@@ -17,21 +17,21 @@ import org.hibernate.Session;
 class AuthorisationRepository {
     private final Session session;
     private final Outbox outbox;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    AuthorisationRepository(Session session, Outbox outbox, ReadModel model) {
+    AuthorisationRepository(Session session, Outbox outbox, ReadModelQueries readModelQueries) {
         this.session = session;
         this.outbox = outbox;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     List<CertifiedAuthorisation> all() {
-        return model.authorisations(session);
+        return readModelQueries.authorisations(session);
     }
 
     List<CertifiedAuthorisation> forOwnGoods() {
-        return model.authorisationsForOwnGoods(session);
+        return readModelQueries.authorisationsForOwnGoods(session);
     }
 
     long add(SignedIn admin, String brandParty, Authorise authorisation) {
@@ -44,6 +44,6 @@ class AuthorisationRepository {
 
     /** None for a party that is no partner of this brand. */
     List<CertifiedAuthorisation> ofPartner(String party) {
-        return new PartnerRows(session).name(party).isPresent() ? model.authorisationsOf(session, party) : List.of();
+        return new PartnershipRepository(session).name(party).isPresent() ? readModelQueries.authorisationsOf(session, party) : List.of();
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.goods.catalogue.ApplicantProducts;
+import com.jitrace.app.goods.catalogue.ApplicantProductRepository;
 import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
@@ -60,7 +60,7 @@ public class FollowingApplication {
     private final Accounts accounts;
     private final Invitations invitations;
     private final ChainGateway chain;
-    private final ApplicantProducts products;
+    private final ApplicantProductRepository applicantProductRepository;
 
     @Inject
     FollowingApplication(
@@ -69,8 +69,8 @@ public class FollowingApplication {
             Accounts accounts,
             Invitations invitations,
             ChainGateway chain,
-            ApplicantProducts products) {
-        this.products = products;
+            ApplicantProductRepository applicantProductRepository) {
+        this.applicantProductRepository = applicantProductRepository;
         this.databases = databases;
         this.domains = domains;
         this.accounts = accounts;
@@ -116,18 +116,18 @@ public class FollowingApplication {
     }
 
     public List<ProductWords> products(String key) {
-        return undecided(key).map(found -> products.of(found.id())).orElse(List.of());
+        return undecided(key).map(found -> applicantProductRepository.of(found.id())).orElse(List.of());
     }
 
     /** Keeps a product for the time after the admission. Returns the faults. */
     public List<FieldFault> prepare(String key, ProductWords words) {
         return undecided(key)
-                .map(found -> products.keep(found.id(), found.prefixes(), words))
+                .map(found -> applicantProductRepository.keep(found.id(), found.prefixes(), words))
                 .orElseGet(() -> List.of(FieldFault.of("", "prepare.decided")));
     }
 
     public void removeProduct(String key, String gtin) {
-        undecided(key).ifPresent(found -> products.remove(found.id(), gtin));
+        undecided(key).ifPresent(found -> applicantProductRepository.remove(found.id(), gtin));
     }
 
     private Optional<Application> undecided(String key) {

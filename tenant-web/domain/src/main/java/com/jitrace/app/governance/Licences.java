@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -19,13 +19,13 @@ public class Licences {
     public record Sum(long granted, long left) {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    Licences(Databases databases, ReadModel model, Clock clock) {
+    Licences(Databases databases, ReadModelQueries readModelQueries, Clock clock) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -33,7 +33,7 @@ public class Licences {
         if (organisation.kind() != Organisation.Kind.BRAND) {
             return new Sum(0, 0);
         }
-        List<CertifiedLicence> inForce = databases.of(organisation.id(), model::licences).stream()
+        List<CertifiedLicence> inForce = databases.of(organisation.id(), readModelQueries::licences).stream()
                 .filter(licence -> licence.until() > clock.millis())
                 .toList();
         return new Sum(

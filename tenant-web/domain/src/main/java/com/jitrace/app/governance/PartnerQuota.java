@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -25,12 +25,12 @@ class PartnerQuota {
     static final Duration COUNTED_AFTER_END = Duration.ofDays(30);
 
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    PartnerQuota(UnitOfWork unitOfWork, ReadModel model) {
+    PartnerQuota(UnitOfWork unitOfWork, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The key of a text that says why the signed-in organisation cannot add a partner to this brand. */
@@ -71,7 +71,7 @@ class PartnerQuota {
     /** The organisations whose last authorisation has ended long enough ago. */
     Set<String> formerPartners(OrganisationId brand) {
         long before = unitOfWork.now() - COUNTED_AFTER_END.toMillis();
-        Map<String, Long> ends = unitOfWork.readDatabaseOf(brand, model::authorisations).stream()
+        Map<String, Long> ends = unitOfWork.readDatabaseOf(brand, readModelQueries::authorisations).stream()
                 .collect(Collectors.toMap(
                         CertifiedAuthorisation::toParty,
                         one -> one.revoked() ? one.revokedAt() : one.until(),

@@ -61,11 +61,11 @@ class WritingEverything implements JobHandler {
         }
         SecretResult result = new SecretResult(run);
         ExportZip zip = new ExportZip(
-                run, result.open(), siteCodes + ExportedTables.NAMES.size() + batches.size() + FURTHER_STEPS);
+                run, result.open(), siteCodes + TableExportQueries.NAMES.size() + batches.size() + FURTHER_STEPS);
         try (zip) {
-            ExportedTables tables = new ExportedTables(databases, own, zip);
+            TableExportQueries tables = new TableExportQueries(databases, own, zip);
             tables.writeAccounts();
-            for (String table : ExportedTables.NAMES) {
+            for (String table : TableExportQueries.NAMES) {
                 tables.write(table);
                 zip.stepDone();
             }

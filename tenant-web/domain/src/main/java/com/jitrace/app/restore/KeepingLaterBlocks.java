@@ -8,9 +8,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.StartRefused;
-import com.jitrace.app.sync.outbox.CertifiedDecisions;
-import com.jitrace.app.sync.outbox.CertifiedDecisions.Certified;
-import com.jitrace.app.sync.outbox.CertifiedDecisions.OpenDecision;
+import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
+import com.jitrace.app.sync.outbox.CertifiedDecisionQueries.Certified;
+import com.jitrace.app.sync.outbox.CertifiedDecisionQueries.OpenDecision;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.chain.entry.Issue;
 import com.jitrace.chain.entry.Lot;
@@ -132,12 +132,12 @@ class KeepingLaterBlocks {
 
         private void finishDecisions(OrganisationId organisation, Certified certified) {
             List<OpenDecision> before = open.computeIfAbsent(
-                    organisation, first -> databases.read(first, session -> new CertifiedDecisions(session).open()));
+                    organisation, first -> databases.read(first, session -> new CertifiedDecisionQueries(session).open()));
             if (!before.isEmpty()) {
                 open.put(
                         organisation,
                         databases.of(
-                                organisation, session -> new CertifiedDecisions(session).finish(before, certified)));
+                                organisation, session -> new CertifiedDecisionQueries(session).finish(before, certified)));
             }
         }
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.restore;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.sync.release.UnnamedLotQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,10 +22,10 @@ public class LostLots {
     }
 
     public boolean anyToName() {
-        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).anyToName());
+        return unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).anyToName());
     }
 
-    public List<UnnamedLots.Range> ranges() {
-        return unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).ranges(RANGES_MAX));
+    public List<UnnamedLotQueries.Range> ranges() {
+        return unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).ranges(RANGES_MAX));
     }
 }

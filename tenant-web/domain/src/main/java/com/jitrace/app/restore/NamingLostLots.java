@@ -3,7 +3,7 @@ package com.jitrace.app.restore;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,22 +31,22 @@ public class NamingLostLots {
     public record Form(String label, String expires, boolean neverExpires) {}
 
     private final UnitOfWork unitOfWork;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final DatingLots dating;
     private final RecordingMovements movements;
 
     @Inject
-    NamingLostLots(UnitOfWork unitOfWork, Lots lots, DatingLots dating, RecordingMovements movements) {
+    NamingLostLots(UnitOfWork unitOfWork, LotRepository lotRepository, DatingLots dating, RecordingMovements movements) {
         this.unitOfWork = unitOfWork;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
         this.dating = dating;
         this.movements = movements;
     }
 
     /** Returns the faults. The expiry is stored first, so a failure leaves no item without it, and the call can be repeated for the rest. */
     public List<FieldFault> name(String lostLotId, Form form) {
-        List<UnnamedLots.Range> ranges =
-                unitOfWork.inOwnDatabase(session -> new UnnamedLots(session).rangesToName(lostLotId));
+        List<UnnamedLotQueries.Range> ranges =
+                unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).rangesToName(lostLotId));
         if (ranges.isEmpty()) {
             return List.of(FieldFault.of("", "restore.lot-done"));
         }
@@ -64,7 +64,7 @@ public class NamingLostLots {
 
     /** A forgotten expiry would turn expired items green, and a wrong label must not change the expiry of another lot. */
     private Optional<FieldFault> expiryFault(String product, Form form) {
-        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session -> lots.find(session, product, form.label())
+        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session -> lotRepository.find(session, product, form.label())
                 .flatMap(lot -> lot.days().expires()));
         String typed = form.expires().strip();
         if (known.isPresent()) {
@@ -79,7 +79,7 @@ public class NamingLostLots {
                 : Optional.of(FieldFault.of(LotForm.EXPIRES, "restore.lot-expiry"));
     }
 
-    private List<FieldFault> assign(List<UnnamedLots.Range> ranges, String label) {
+    private List<FieldFault> assign(List<UnnamedLotQueries.Range> ranges, String label) {
         for (Selection portion : portions(ranges)) {
             if (movements.record(new NameLot(portion, label)) instanceof Recorded.NotRecorded refused) {
                 return refused.refusals().stream()
@@ -91,7 +91,7 @@ public class NamingLostLots {
     }
 
     /** A lot can have more items and batches than one record may name. */
-    private static List<Selection> portions(List<UnnamedLots.Range> ranges) {
+    private static List<Selection> portions(List<UnnamedLotQueries.Range> ranges) {
         Pieces all = Pieces.of(ranges.stream()
                 .map(range -> new Pieces.Stretch(range.ref(), new Run.Span(range.firstIndex(), range.lastIndex())))
                 .toList());

@@ -1,7 +1,7 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.exchange.route.RouteRows;
-import com.jitrace.app.organisation.event.EventLog;
+import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.organisation.event.DomainEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Provisioning;
@@ -24,22 +24,22 @@ class SkippingNumbers {
     private static final long MILLIS_PER_FILE_MIN = 1_000;
 
     private final Provisioning provisioning;
-    private final EventLog events;
+    private final DomainEventRepository domainEventRepository;
     private final Databases databases;
 
     @Inject
-    SkippingNumbers(Provisioning provisioning, EventLog events, Databases databases) {
+    SkippingNumbers(Provisioning provisioning, DomainEventRepository domainEventRepository, Databases databases) {
         this.provisioning = provisioning;
-        this.events = events;
+        this.domainEventRepository = domainEventRepository;
         this.databases = databases;
     }
 
     void skip(OrganisationId organisation, long restoredAt) {
         long next = restoredAt * NUMBERS_PER_MILLI_MAX;
         // comes first, because it migrates the database of an older backup
-        events.skipTo(organisation, next);
+        domainEventRepository.skipTo(organisation, next);
         databases.of(organisation, session -> {
-            new RouteRows(session).skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
+            new RouteRepository(session).skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;
         });
         provisioning.raiseNextIds(

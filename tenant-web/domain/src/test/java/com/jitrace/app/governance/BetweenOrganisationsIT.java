@@ -10,7 +10,7 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -94,7 +94,7 @@ class BetweenOrganisationsIT {
                 .the(Databases.class)
                 .of(
                         WINE.brand().id(),
-                        session -> APPLICATION.the(UnitLabels.class).unit(session, sscc));
+                        session -> APPLICATION.the(UnitLabelRepository.class).unit(session, sscc));
         assertThat(found).contains(own.unit().orElseThrow().id());
     }
 

@@ -122,7 +122,7 @@ class LeavingIT {
         String passing =
                 ".*history.*|flyway.*|archive_entry|channel_sum.*|event_.*|domain_event|job|notice|last_place|listed_partner|partner_lock|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|read_model_rebuild|table_version|first_check|route_file|sent_proposal";
         assertThat(tables)
-                .filteredOn(table -> !ExportedTables.NAMES.contains(table))
+                .filteredOn(table -> !TableExportQueries.NAMES.contains(table))
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));
     }
 

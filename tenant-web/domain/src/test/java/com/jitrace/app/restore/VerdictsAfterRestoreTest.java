@@ -31,7 +31,7 @@ import com.jitrace.app.restore.NamingLostLots.Form;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.Recalling;
 import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestCodes;
@@ -115,10 +115,10 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
         assertThat(asAdmin(lostLots::ranges))
                 .extracting(
-                        UnnamedLots.Range::ref,
-                        UnnamedLots.Range::firstIndex,
-                        UnnamedLots.Range::lastIndex,
-                        UnnamedLots.Range::lotRecalled)
+                        UnnamedLotQueries.Range::ref,
+                        UnnamedLotQueries.Range::firstIndex,
+                        UnnamedLotQueries.Range::lastIndex,
+                        UnnamedLotQueries.Range::lotRecalled)
                 .containsExactly(tuple(goods.ref(), 0, 4, false), tuple(recalled.ref(), 0, 4, true));
         assertThat(naming(goods, 2, 2, TestChannel.LOT))
                 .isInstanceOfSatisfying(
@@ -151,7 +151,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         APPLICATION.settleAndPublish();
         restoreWithNewerChain(saved);
         asAdmin(reviewing::close);
-        List<UnnamedLots.Range> lost = asAdmin(APPLICATION.the(LostLots.class)::ranges);
+        List<UnnamedLotQueries.Range> lost = asAdmin(APPLICATION.the(LostLots.class)::ranges);
         String large = lost.getFirst().lotId();
         String other = lost.getLast().lotId();
 

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.ClosingOrganisations;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.TestAccounts;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -85,7 +85,7 @@ public final class TestOrganisation {
         for (TestOrganisation brand : brands) {
             List<String> party = List.of(partner.party(brand));
             application.the(Databases.class).of(brand.id, session -> {
-                new PartnerRows(session).setReadsCodes(party, true);
+                new PartnershipRepository(session).setReadsCodes(party, true);
                 return true;
             });
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.testing;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
@@ -72,7 +72,7 @@ public record TestTroubles(TestChannel channel) {
                                         kind.name())
                                 .list(session, row -> row.getLong(1))
                                 .stream()
-                                .map(id -> new Alerts(session).find(id).orElseThrow())
+                                .map(id -> new AlertRepository(session).find(id).orElseThrow())
                                 .toList());
     }
 

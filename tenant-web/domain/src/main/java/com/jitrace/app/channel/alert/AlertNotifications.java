@@ -68,7 +68,7 @@ class AlertNotifications implements Subscriber {
     private Optional<NewNotification> news(OrganisationId brand, AlertRaised raised, String kind, int perHourMax) {
         return databases.of(
                 brand,
-                session -> new Alerts(session)
+                session -> new AlertRepository(session)
                         .find(raised.alert())
                         .filter(alert -> alert.isOpen() && hasRoom(session, kind, perHourMax))
                         .map(alert -> news(kind, alert)));

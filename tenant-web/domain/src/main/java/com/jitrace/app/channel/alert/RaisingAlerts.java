@@ -32,7 +32,7 @@ public class RaisingAlerts {
 
     /** Returns the open alert of the subject; empty when a person has decided on it and the finding says too little more. */
     public Optional<Alert> raise(Session session, AlertFinding finding) {
-        Alerts alerts = new Alerts(session);
+        AlertRepository alerts = new AlertRepository(session);
         Optional<Alert> before = alerts.latest(finding.kind(), finding.subject());
         if (before.isPresent() && !isNews(before.get(), finding)) {
             return before.filter(Alert::isOpen);
@@ -65,7 +65,7 @@ public class RaisingAlerts {
 
     /** Closes the open alert of a subject, because its cause is gone. */
     public void end(Session session, AlertKind kind, String subject) {
-        Alerts alerts = new Alerts(session);
+        AlertRepository alerts = new AlertRepository(session);
         alerts.latest(kind, subject).ifPresent(alert -> alerts.decide(alert.id(), Alert.ENDED, clock.millis()));
     }
 
@@ -88,7 +88,7 @@ public class RaisingAlerts {
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
                         ENDED_AT_ONCE_MAX)
                 .list(session, row -> row.getLong(1))
-                .forEach(id -> new Alerts(session).decide(id, Alert.ENDED, now));
+                .forEach(id -> new AlertRepository(session).decide(id, Alert.ENDED, now));
     }
 
     private boolean isNews(Alert before, AlertFinding finding) {

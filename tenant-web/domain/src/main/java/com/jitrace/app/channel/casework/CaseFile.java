@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.consumer.scananalysis.History;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
  * @param way of that item, newest first
  */
 public record CaseFile(
-        Alert alert, String assignee, List<CaseEntry> entries, History history, List<CaseFacts.WayStep> way) {
+        Alert alert, String assignee, List<CaseEntry> entries, History history, List<CaseFactQueries.WayStep> way) {
     public CaseFile {
         entries = List.copyOf(entries);
         way = List.copyOf(way);

@@ -27,6 +27,6 @@ public enum CaseOutcome {
                 "case.outcome." + name(),
                 CaseEntry.WORDS_CHARACTERS_MAX,
                 WorkingOnCases.PHOTOS_MAX,
-                CaseLog.ENTRIES_MAX);
+                CaseLogRepository.ENTRIES_MAX);
     }
 }

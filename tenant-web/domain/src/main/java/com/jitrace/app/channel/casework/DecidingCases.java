@@ -4,9 +4,9 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -45,7 +45,7 @@ public class DecidingCases {
     /** Of two people who decide at once, the second gets {@link CaseOutcome#ALREADY_DECIDED}. */
     public CaseOutcome decide(long id, CaseDecision decision, String words) {
         return unitOfWork.inOwnDatabase(session -> {
-            Optional<Alert> alert = new Alerts(session).lock(id);
+            Optional<Alert> alert = new AlertRepository(session).lock(id);
             if (alert.isEmpty()) {
                 return CaseOutcome.NOT_FOUND;
             } else if (!alert.get().isOpen()) {
@@ -76,7 +76,7 @@ public class DecidingCases {
     public Map<CaseOutcome, Long> decideAll(AlertFilter filter, long shownAt, CaseDecision decision, String words) {
         return decideAll(
                 unitOfWork.inOwnDatabase(session ->
-                        new Alerts(session).matching(filter, unitOfWork.user().accountId(), shownAt, AT_ONCE_MAX)),
+                        new AlertRepository(session).matching(filter, unitOfWork.user().accountId(), shownAt, AT_ONCE_MAX)),
                 decision,
                 words);
     }
@@ -112,7 +112,7 @@ public class DecidingCases {
                     .list(session, row -> row.getLong(1))
                     .forEach(id -> close(session, id, CaseDecision.valueOf(mark.name()), words));
         }
-        new Histories(session).mark(item.ref(), item.first(), mark, unitOfWork.now());
+        new CheckHistoryRepository(session).mark(item.ref(), item.first(), mark, unitOfWork.now());
         log.record(
                 session,
                 unitOfWork.user(),
@@ -122,11 +122,11 @@ public class DecidingCases {
 
     private void close(Session session, long id, CaseDecision decision, String words) {
         long now = unitOfWork.now();
-        new Alerts(session).decide(id, decision.name(), now);
+        new AlertRepository(session).decide(id, decision.name(), now);
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
-            new Alerts(session).namePartner(id);
+            new AlertRepository(session).namePartner(id);
         }
-        new CaseLog(session, id)
+        new CaseLogRepository(session, id)
                 .add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         events.publish(session, new CaseDecided(id, decision.name()));
         log.record(session, unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);

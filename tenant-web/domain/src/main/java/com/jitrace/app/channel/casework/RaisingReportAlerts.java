@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportReceived;
@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -35,13 +35,13 @@ class RaisingReportAlerts implements Subscriber {
 
     private final Databases databases;
     private final RaisingAlerts raising;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    RaisingReportAlerts(Databases databases, RaisingAlerts raising, ReadModel model) {
+    RaisingReportAlerts(Databases databases, RaisingAlerts raising, ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.raising = raising;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     @Override
@@ -126,7 +126,7 @@ class RaisingReportAlerts implements Subscriber {
                                     report.id())
                             .execute(session);
                     if (isItemCorroborated(session, reports, report)) {
-                        new Alerts(session).addCode(alert.id(), report.ref(), report.itemIndex());
+                        new AlertRepository(session).addCode(alert.id(), report.ref(), report.itemIndex());
                     }
                 });
     }
@@ -148,7 +148,7 @@ class RaisingReportAlerts implements Subscriber {
         if (report.ref().isEmpty()) {
             return "";
         }
-        ItemState state = model.state(session, report.ref(), report.itemIndex());
+        ItemState state = readModelQueries.state(session, report.ref(), report.itemIndex());
         return Sql.of(
                         "SELECT party_id FROM partner WHERE party_id = ?",
                         state.addressee().isEmpty() ? state.custodian() : state.addressee())

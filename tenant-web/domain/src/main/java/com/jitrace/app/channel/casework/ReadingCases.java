@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.StoredReports;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
@@ -36,7 +36,7 @@ public class ReadingCases {
     }
 
     public Optional<CaseFile> find(long id) {
-        return of(id, CaseFacts::alert).map(alert -> {
+        return of(id, CaseFactQueries::alert).map(alert -> {
             String assignee = alert.assignee().isEmpty()
                     ? ""
                     : accounts.byId(alert.assignee()).map(SignedIn::displayName).orElse("");
@@ -44,28 +44,28 @@ public class ReadingCases {
             return unitOfWork.inOwnDatabase(session -> new CaseFile(
                     alert,
                     assignee,
-                    new CaseLog(session, id).all(),
-                    new Histories(session).of(goods.ref(), goods.index(), unitOfWork.now()),
-                    new CaseFacts(session, alert, unitOfWork.now()).way()));
+                    new CaseLogRepository(session, id).all(),
+                    new CheckHistoryRepository(session).of(goods.ref(), goods.index(), unitOfWork.now()),
+                    new CaseFactQueries(session, alert, unitOfWork.now()).way()));
         });
     }
 
     /** Some of a case's facts, read in one transaction. */
-    public <T> Optional<T> of(long id, Function<CaseFacts, T> part) {
+    public <T> Optional<T> of(long id, Function<CaseFactQueries, T> part) {
         return unitOfWork.inOwnDatabase(session ->
-                new Alerts(session).find(id).map(alert -> part.apply(new CaseFacts(session, alert, unitOfWork.now()))));
+                new AlertRepository(session).find(id).map(alert -> part.apply(new CaseFactQueries(session, alert, unitOfWork.now()))));
     }
 
     /** A page of the case's reports. */
     public Optional<ListRows<ProblemReport>> page(long id, ListQuery query) {
-        return of(id, facts -> new StoredReports(facts.session()).listed(facts.reports(), query))
+        return of(id, facts -> new ProblemReportRepository(facts.session()).listed(facts.reports(), query))
                 .map(found ->
-                        found.load(ids -> unitOfWork.inOwnDatabase(session -> new StoredReports(session).load(ids))));
+                        found.load(ids -> unitOfWork.inOwnDatabase(session -> new ProblemReportRepository(session).load(ids))));
     }
 
     /** The case's reports after the first {@code offset}, newest first. */
     public Optional<List<ProblemReport>> list(long id, int offset, int rowsMax) {
-        return of(id, facts -> new StoredReports(facts.session()).list(facts.reports(), offset, rowsMax));
+        return of(id, facts -> new ProblemReportRepository(facts.session()).list(facts.reports(), offset, rowsMax));
     }
 
     /** The ids of the case's reports that are not closed and had come by this time. */
@@ -73,7 +73,7 @@ public class ReadingCases {
     public List<String> unclosedReports(long id, long until) {
         return of(
                         id,
-                        facts -> new StoredReports(facts.session())
+                        facts -> new ProblemReportRepository(facts.session())
                                 .unclosed(
                                         facts.reports().andIf(true, "r.reported_at <= ?", until),
                                         HandlingReports.CLOSED_REPORTS_MAX))

@@ -1,10 +1,10 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.DayChecks;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
@@ -49,9 +49,9 @@ public class ReadingCodeChecks {
         return unitOfWork.inOwnDatabase(session -> item(session, plain)
                 .map(item -> new CodeChecks(
                         item,
-                        new Histories(session).of(item.ref(), item.first(), unitOfWork.now()),
-                        CaseFacts.checksOf(session, item.ref(), item.first()),
-                        new Alerts(session).ofItem(item.ref(), item.first()))));
+                        new CheckHistoryRepository(session).of(item.ref(), item.first(), unitOfWork.now()),
+                        CaseFactQueries.checksOf(session, item.ref(), item.first()),
+                        new AlertRepository(session).ofItem(item.ref(), item.first()))));
     }
 
     private Optional<ItemNumbers> item(Session session, String named) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.StoredReports;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
@@ -61,11 +61,11 @@ public class WorkingOnCases {
         if (colleague.isEmpty() && !account.isEmpty()) {
             return CaseOutcome.NO_COLLEAGUE;
         }
-        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
             if (!alert.isOpen()) {
                 return CaseOutcome.ALREADY_DECIDED;
             } else if (!alert.assignee().equals(account)) {
-                new Alerts(session).assign(id, account, unitOfWork.now());
+                new AlertRepository(session).assign(id, account, unitOfWork.now());
                 if (colleague.isPresent()) {
                     takeUp(session, id);
                 }
@@ -85,7 +85,7 @@ public class WorkingOnCases {
 
     /** A person now stands behind what single sources have said so far. Later reports do not inherit that. */
     private static void takeUp(Session session, long id) {
-        Alerts alerts = new Alerts(session);
+        AlertRepository alerts = new AlertRepository(session);
         alerts.namePartner(id);
         Sql.of(
                         "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> '' AND r.kind IN (?)",
@@ -100,7 +100,7 @@ public class WorkingOnCases {
         if (!CaseEntry.areWords(words)) {
             return CaseOutcome.WORDS;
         }
-        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
             add(session, id, CaseStep.NOTE, "", words);
             return CaseOutcome.DONE;
         }));
@@ -115,7 +115,7 @@ public class WorkingOnCases {
         }
         byte[] jpeg = photo.get().jpeg();
         String hash = Hash.over(jpeg).hex();
-        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
             List<String> stored =
                     Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
             if (stored.contains(hash)) {
@@ -138,9 +138,9 @@ public class WorkingOnCases {
     /** @param report the id or the reference of a consumer's report */
     public CaseOutcome attach(long id, String report) {
         String named = Sql.ascii(report.strip());
-        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
             List<ProblemReport> found =
-                    new StoredReports(session).list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
+                    new ProblemReportRepository(session).list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
             if (found.isEmpty()) {
                 return CaseOutcome.NO_REPORT;
             }
@@ -157,7 +157,7 @@ public class WorkingOnCases {
     }
 
     private long add(Session session, long id, CaseStep step, String subject, String words) {
-        return new CaseLog(session, id)
+        return new CaseLogRepository(session, id)
                 .add(new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

@@ -6,7 +6,7 @@ import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries.Route;
 import com.jitrace.app.consumer.scananalysis.DestinationShare;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.geo.Divisions;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
      * @param usual the share that an honest partner would have, from 0 to 1
      * @param reason the id of the reason that states the share
      */
-    private record Evidence(Sightings there, DestinationShare share, double usual, String reason) {
+    private record Evidence(SightingRepository there, DestinationShare share, double usual, String reason) {
 
         /** The share if only so many of the items count. */
         DestinationShare countingOnly(int items) {
@@ -35,7 +35,7 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
 
     /** The partner's lots are added up, because few items of each are checked. A single lot counts too, because the others could hide it. */
     Optional<AlertFinding> judge(Route route) {
-        Sightings all = queries.ofPartner(route.holder());
+        SightingRepository all = queries.ofPartner(route.holder());
         Stream<Optional<Evidence>> ofLots = queries.lots(route, DestinationShare.itemsMin(thresholds)).stream()
                 .map(lot -> evidence(queries.ofLot(lot), route, "destination-share-of-lot"));
         return Stream.concat(Stream.of(evidence(all, route, "destination-share")), ofLots)
@@ -44,8 +44,8 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
                 .max(Comparator.comparing(AlertFinding::strength).thenComparing(AlertFinding::isCorroborated));
     }
 
-    private Optional<Evidence> evidence(Sightings goods, Route route, String reason) {
-        Sightings there = queries.onRoute(goods, route);
+    private Optional<Evidence> evidence(SightingRepository goods, Route route, String reason) {
+        SightingRepository there = queries.onRoute(goods, route);
         return Optional.of(there.items())
                 .filter(items -> items >= DestinationShare.itemsMin(thresholds))
                 .map(items -> new DestinationShare(items, goods.items()))
@@ -62,9 +62,9 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
     }
 
     /** @param recent all of the partner's items in the destination, which the alert shows unless an old lot has more */
-    private AlertFinding finding(Route route, Evidence evidence, Sightings recent) {
-        Sightings shown = recent.items() >= evidence.share().items() ? recent : evidence.there();
-        Sightings.Sum sum = shown.sum();
+    private AlertFinding finding(Route route, Evidence evidence, SightingRepository recent) {
+        SightingRepository shown = recent.items() >= evidence.share().items() ? recent : evidence.there();
+        SightingRepository.Sum sum = shown.sum();
         AlertFinding finding = new AlertFinding(
                 AlertKind.DIVERSION,
                 AlertFinding.subjectOfRoute(route.holder(), route.destination()),
@@ -81,18 +81,18 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
 
     /** More than a weak alert needs the whole share, by voices and without the positions next to the territory. */
     private Strength strength(Evidence evidence) {
-        Sightings sure = queries.withoutNeighbours(evidence.there());
+        SightingRepository sure = queries.withoutNeighbours(evidence.there());
         DestinationShare share = evidence.countingOnly(sure.voices());
         return share.reaches(thresholds) && share.standsOutFrom(evidence.usual())
                 ? SightingFindings.byVoices(sure)
                 : Strength.WEAK;
     }
 
-    private static AlertFinding.Goods goods(Sightings.PartnerLot lot) {
+    private static AlertFinding.Goods goods(SightingRepository.PartnerLot lot) {
         return new AlertFinding.Goods(lot.productId(), lot.lot(), lot.ref(), -1);
     }
 
-    private List<AlertFinding.Reason> reasons(Evidence evidence, Sightings shown, Sightings.Sum sum) {
+    private List<AlertFinding.Reason> reasons(Evidence evidence, SightingRepository shown, SightingRepository.Sum sum) {
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
                 new AlertFinding.Reason(evidence.reason(), evidence.share().percent()),
                 new AlertFinding.Reason("usual-share", Math.round(100 * evidence.usual()))));

@@ -3,14 +3,14 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.CountryShare;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.LotSightings;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -31,7 +31,7 @@ import org.hibernate.Session;
  */
 record Diversions(Session session, Thresholds thresholds, long now) {
     /** @param outside the sightings that show it */
-    private record Signs(Sightings outside, boolean weak, List<AlertFinding.Reason> reasons) {
+    private record Signs(SightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
         Strength strength() {
             return weak ? Strength.WEAK : SightingFindings.byVoices(outside);
         }
@@ -53,8 +53,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
-    Optional<AlertFinding> afterCheckOf(Sightings.PartnerLot lot) {
-        if (new Alerts(session)
+    Optional<AlertFinding> afterCheckOf(SightingRepository.PartnerLot lot) {
+        if (new AlertRepository(session)
                 .latest(AlertKind.DIVERSION, SightingFindings.subject(lot))
                 .isPresent()) {
             return ofLot(lot);
@@ -75,16 +75,16 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
     }
 
-    Optional<AlertFinding> ofLot(Sightings.PartnerLot lot) {
-        Sightings all = new Sightings(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
+    Optional<AlertFinding> ofLot(SightingRepository.PartnerLot lot) {
+        SightingRepository all = new SightingRepository(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
         return judge(
-                byShare(lot.holder(), all, Sightings::shares).or(() -> byCountry(lot, all, all::shareIn)),
-                () -> byShare(lot.holder(), all, Sightings::sharesByVoices)
+                byShare(lot.holder(), all, SightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
+                () -> byShare(lot.holder(), all, SightingRepository::sharesByVoices)
                         .or(() -> byCountry(lot, all, all::shareByVoicesIn)),
                 signs -> ofLot(lot, signs));
     }
 
-    private static AlertFinding ofLot(Sightings.PartnerLot lot, Signs signs) {
+    private static AlertFinding ofLot(SightingRepository.PartnerLot lot, Signs signs) {
         return SightingFindings.ofLot(
                 AlertKind.DIVERSION, lot, signs.strength(), SightingFindings.extent(signs.outside()), signs.reasons());
     }
@@ -106,23 +106,23 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
     private Optional<AlertFinding> ofPartner(String party) {
-        Sightings all = withoutAlert(party);
+        SightingRepository all = withoutAlert(party);
         Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
         return judge(
-                byShare(party, all, Sightings::shares).filter(ofSeveralLots),
-                () -> byShare(party, all, Sightings::sharesByVoices).filter(ofSeveralLots),
+                byShare(party, all, SightingRepository::shares).filter(ofSeveralLots),
+                () -> byShare(party, all, SightingRepository::sharesByVoices).filter(ofSeveralLots),
                 signs -> ofPartner(AlertKind.DIVERSION, party, signs));
     }
 
     Optional<AlertFinding> ofSales(String party) {
-        Sightings sold = recent(party).with(Concern.SOLD);
+        SightingRepository sold = recent(party).with(Concern.SOLD);
         return judge(
                 bySales(sold, sold.shareIn("")),
                 () -> bySales(sold, sold.shareByVoicesIn("")),
                 signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
     }
 
-    private static Optional<Signs> bySales(Sightings sold, CountryShare abroad) {
+    private static Optional<Signs> bySales(SightingRepository sold, CountryShare abroad) {
         return Optional.of(abroad)
                 .filter(CountryShare::isMost)
                 .map(share -> new Signs(
@@ -130,7 +130,7 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
-        Sightings.Sum sum = signs.outside().sum();
+        SightingRepository.Sum sum = signs.outside().sum();
         return new AlertFinding(
                 kind,
                 party,
@@ -142,9 +142,9 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                         .toList());
     }
 
-    private Optional<Signs> byShare(String party, Sightings all, Function<Sightings, LotSightings> count) {
+    private Optional<Signs> byShare(String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
         LotSightings shares = count.apply(all);
-        Sightings outside = all.with(Concern.OUTSIDE);
+        SightingRepository outside = all.with(Concern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         boolean named = shares.isDiverted(thresholds);
         boolean abroad = shares.isDivertedAbroad(thresholds);
@@ -167,11 +167,11 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     /** Leaves out the destinations that have an alert of their own. */
-    private Optional<Signs> scattered(String party, Sightings all, Function<Sightings, LotSightings> count) {
+    private Optional<Signs> scattered(String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
-        Sightings rest = alerted.isEmpty() ? all : all.and("NOT (?)", DestinationQueries.in(alerted));
+        SightingRepository rest = alerted.isEmpty() ? all : all.and("NOT (?)", DestinationQueries.in(alerted));
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
                 .map(shares -> new Signs(
@@ -182,7 +182,7 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                                 new AlertFinding.Reason("scattered", ""))));
     }
 
-    private Optional<Signs> byGuesses(Sightings outside, LotSightings shares) {
+    private Optional<Signs> byGuesses(SightingRepository outside, LotSightings shares) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
                         outside.and("guessed"),
@@ -192,8 +192,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                 : Optional.empty();
     }
 
-    private Optional<Signs> byCountry(Sightings.PartnerLot lot, Sightings all, Function<String, CountryShare> shareIn) {
-        Sightings outside = all.with(Concern.OUTSIDE);
+    private Optional<Signs> byCountry(SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryShare> shareIn) {
+        SightingRepository outside = all.with(Concern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
                 .filter(share -> share.standsOutFrom(
@@ -209,8 +209,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                                 new AlertFinding.Reason("one-country-share", share.percent()))));
     }
 
-    private Sightings withoutAlert(String party) {
-        Sightings rest = recent(party).with(Concern.NONE, Concern.OUTSIDE);
+    private SightingRepository withoutAlert(String party) {
+        SightingRepository rest = recent(party).with(Concern.NONE, Concern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
                 rest = rest.and("NOT (?)", lotOf(finding).condition());
@@ -221,14 +221,14 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     /** The partner's diversions that are open or were decided by a person. */
     private Stream<AlertFinding> standing(String party) {
-        return new Alerts(session)
+        return new AlertRepository(session)
                 .ofPartner(AlertKind.DIVERSION, party).stream()
                         .filter(alert -> !alert.decision().equals(Alert.ENDED))
                         .map(Alert::finding);
     }
 
-    private Sightings recent(String party) {
-        return new Sightings(
+    private SightingRepository recent(String party) {
+        return new SightingRepository(
                 session,
                 Sql.of(
                         "holder = ? AND epoch_day >= ?",
@@ -238,8 +238,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                                 .toDays()));
     }
 
-    private static Sightings.PartnerLot lotOf(AlertFinding finding) {
+    private static SightingRepository.PartnerLot lotOf(AlertFinding finding) {
         AlertFinding.Goods goods = finding.goods();
-        return new Sightings.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
+        return new SightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
     }
 }

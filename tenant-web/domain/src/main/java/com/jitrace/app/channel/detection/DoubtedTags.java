@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,13 +24,13 @@ class DoubtedTags implements Subscriber {
     private static final int MEDIUM_FROM_REUSES = 3;
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RaisingAlerts raising;
 
     @Inject
-    DoubtedTags(Databases databases, ReadModel model, RaisingAlerts raising) {
+    DoubtedTags(Databases databases, ReadModelQueries readModelQueries, RaisingAlerts raising) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.raising = raising;
     }
 
@@ -51,8 +51,8 @@ class DoubtedTags implements Subscriber {
     }
 
     private AlertFinding finding(Session session, TagDoubted tag) {
-        BrandGoods names = new BrandGoods(session);
-        ItemState state = model.state(session, tag.batch(), tag.item());
+        BrandGoodsQueries names = new BrandGoodsQueries(session);
+        ItemState state = readModelQueries.state(session, tag.batch(), tag.item());
         int furtherChips = Math.max(0, tag.chips() - 1);
         List<AlertFinding.Reason> reasons = Stream.of(
                         new AlertFinding.Reason("tag-chips", furtherChips),

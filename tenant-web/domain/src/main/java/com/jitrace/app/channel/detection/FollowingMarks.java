@@ -2,14 +2,14 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.consumer.scananalysis.Concern;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.mark.GoodsMarked;
-import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.governance.territory.TerritoryBackdated;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
@@ -56,9 +56,9 @@ class FollowingMarks implements Subscriber {
                         event.as(TerritoryBackdated.class));
                 return Result.DONE;
             }
-            Sightings lost = new Sightings(session, Sightings.among(GoodsMarks.lostItems())).with(Concern.OUTSIDE);
-            Sightings testers = Sightings.ofTesters(session).with(Concern.OUTSIDE);
-            List<Sightings.PartnerLot> lots =
+            SightingRepository lost = new SightingRepository(session, SightingRepository.among(GoodsMarkRepository.lostItems())).with(Concern.OUTSIDE);
+            SightingRepository testers = SightingRepository.ofTesters(session).with(Concern.OUTSIDE);
+            List<SightingRepository.PartnerLot> lots =
                     Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
             lost.changeTo(Concern.LOST);
             testers.delete();
@@ -66,11 +66,11 @@ class FollowingMarks implements Subscriber {
 
             raising.replace(session, AlertKind.LOST_GOODS_CHECKED, new LossFindings(session).checked());
             raising.replace(session, AlertKind.LOST_GOODS_RECORDED, new LossFindings(session).recorded());
-            new Alerts(session)
+            new AlertRepository(session)
                     .open(Sql.of(
                             "a.kind IN (?) AND ?",
                             List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
-                            GoodsMarks.isTester("a")))
+                            GoodsMarkRepository.isTester("a")))
                     .forEach(alert -> raising.end(
                             session, alert.finding().kind(), alert.finding().subject()));
             return Result.DONE;
@@ -78,31 +78,31 @@ class FollowingMarks implements Subscriber {
     }
 
     private void excuse(Diversions diversions, TerritoryBackdated territory) {
-        Sightings outside = new Sightings(
+        SightingRepository outside = new SightingRepository(
                         diversions.session(),
                         Sql.of(
                                 "holder = ? AND epoch_day >= ?",
                                 territory.party(),
                                 Duration.ofMillis(territory.from()).toDays()))
                 .with(Concern.OUTSIDE);
-        Sightings fitting = outside.and(
-                Sightings.AREA + " IN (?)",
+        SightingRepository fitting = outside.and(
+                SightingRepository.AREA + " IN (?)",
                 outside.places(Integer.MAX_VALUE).stream()
                         .filter(place -> Areas.overlap(territory.areas(), place))
                         .toList());
-        List<Sightings.PartnerLot> lots = fitting.lots();
+        List<SightingRepository.PartnerLot> lots = fitting.lots();
         fitting.and("abroad").delete();
         fitting.changeTo(Concern.NONE);
         judgeAgain(diversions, lots);
     }
 
-    private void judgeAgain(Diversions diversions, List<Sightings.PartnerLot> lots) {
+    private void judgeAgain(Diversions diversions, List<SightingRepository.PartnerLot> lots) {
         Session session = diversions.session();
         List<String> subjects = lots.stream()
                 .flatMap(lot -> Stream.of(lot.holder(), SightingFindings.subject(lot)))
                 .toList();
-        Set<String> holders = lots.stream().map(Sightings.PartnerLot::holder).collect(Collectors.toSet());
-        List<Alert> concerned = new Alerts(session)
+        Set<String> holders = lots.stream().map(SightingRepository.PartnerLot::holder).collect(Collectors.toSet());
+        List<Alert> concerned = new AlertRepository(session)
                 .open(Sql.of("a.kind = ?", AlertKind.DIVERSION.name())).stream()
                         .filter(alert -> alert.finding().destination().isPresent()
                                 ? holders.contains(alert.finding().partner())

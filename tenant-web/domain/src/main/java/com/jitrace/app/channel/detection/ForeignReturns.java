@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.ForeignReturnRows;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,13 +28,13 @@ class ForeignReturns implements Subscriber {
     private record ReturnedItems(Pieces.Stretch items, String place, long leaf) {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RaisingAlerts raising;
 
     @Inject
-    ForeignReturns(Databases databases, ReadModel model, RaisingAlerts raising) {
+    ForeignReturns(Databases databases, ReadModelQueries readModelQueries, RaisingAlerts raising) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.raising = raising;
     }
 
@@ -52,14 +52,14 @@ class ForeignReturns implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         EntryCertified entry = event.as(EntryCertified.class);
         return databases.of(organisation, session -> {
-            BrandGoods goods = new BrandGoods(session);
+            BrandGoodsQueries goods = new BrandGoodsQueries(session);
             if (goods.partnerName(entry.author()).isEmpty()) {
                 return Result.DONE;
-            } else if (model.cursor(session).height() < entry.height()) {
+            } else if (readModelQueries.cursor(session).height() < entry.height()) {
                 // the read model is being rebuilt
                 return Result.TRY_LATER;
             }
-            for (String ref : ForeignReturnRows.batches(session, entry.entry())) {
+            for (String ref : ForeignReturnQueries.batches(session, entry.entry())) {
                 goods.product(ref)
                         .ifPresent(product -> raising.raise(session, finding(session, entry.author(), product, ref)));
             }
@@ -68,7 +68,7 @@ class ForeignReturns implements Subscriber {
     }
 
     private static AlertFinding finding(Session session, String party, String product, String ref) {
-        List<ReturnedItems> all = ForeignReturnRows.of(party, ref)
+        List<ReturnedItems> all = ForeignReturnQueries.of(party, ref)
                 .list(
                         session,
                         row -> new ReturnedItems(

@@ -6,10 +6,10 @@ import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportJudged;
-import com.jitrace.app.goods.transport.TransportRows;
+import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,7 +46,7 @@ class ImplausibleWays implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String id = event.as(TransportJudged.class).transport();
         return databases.of(brand, session -> {
-            new TransportRows(session)
+            new TransportRepository(session)
                     .find(id)
                     .filter(Transport::isImplausible)
                     .ifPresentOrElse(
@@ -66,7 +66,7 @@ class ImplausibleWays implements Subscriber {
             reasons.add(new AlertFinding.Reason("way-jump", transport.jumpKm()));
         }
         String partner = Stream.of(transport.sender(), transport.receiver())
-                .filter(party -> new PartnerRows(session).name(party).isPresent())
+                .filter(party -> new PartnershipRepository(session).name(party).isPresent())
                 .findFirst()
                 .orElse("");
         return new AlertFinding(

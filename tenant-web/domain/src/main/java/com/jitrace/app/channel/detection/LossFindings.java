@@ -4,14 +4,14 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Concern;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +24,10 @@ record LossFindings(Session session) {
     /** They name no partner, because the one that expected the goods is not to blame. */
     List<AlertFinding> checked() {
         List<AlertFinding> findings = new ArrayList<>();
-        for (MarkedGoods loss : new GoodsMarks(session).losses()) {
-            Sightings sightings =
-                    new Sightings(session, Sightings.among(GoodsMarks.lostItems(loss.id()))).with(Concern.LOST);
-            Sightings.Sum sum = sightings.sum();
+        for (MarkedGoods loss : new GoodsMarkRepository(session).losses()) {
+            SightingRepository sightings =
+                    new SightingRepository(session, SightingRepository.among(GoodsMarkRepository.lostItems(loss.id()))).with(Concern.LOST);
+            SightingRepository.Sum sum = sightings.sum();
             if (sum.items() > 0) {
                 findings.add(SightingFindings.backedBy(
                         sightings,
@@ -44,10 +44,10 @@ record LossFindings(Session session) {
 
     List<AlertFinding> recorded() {
         List<AlertFinding> findings = new ArrayList<>();
-        BrandGoods names = new BrandGoods(session);
-        for (MarkedGoods loss : new GoodsMarks(session).losses()) {
+        BrandGoodsQueries names = new BrandGoodsQueries(session);
+        for (MarkedGoods loss : new GoodsMarkRepository(session).losses()) {
             List<HandledItems> steps = Sql.of(
-                            "? ORDER BY ref, first_index", Holdings.handledAmong(GoodsMarks.lostItems(loss.id())))
+                            "? ORDER BY ref, first_index", StockQueries.handledAmong(GoodsMarkRepository.lostItems(loss.id())))
                     .list(session, HandledItems.class);
             if (!steps.isEmpty()) {
                 Pieces items = Pieces.of(steps.stream()

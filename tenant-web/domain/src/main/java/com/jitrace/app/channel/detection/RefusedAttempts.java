@@ -7,7 +7,7 @@ import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.custody.AttemptRefused;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -17,9 +17,9 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -36,21 +36,21 @@ class RefusedAttempts implements Subscriber {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final ReadModel model;
-    private final UnitLabels labels;
+    private final ReadModelQueries readModelQueries;
+    private final UnitLabelRepository unitLabelRepository;
     private final RaisingAlerts raising;
 
     @Inject
     RefusedAttempts(
             Databases databases,
             Organisations organisations,
-            ReadModel model,
-            UnitLabels labels,
+            ReadModelQueries readModelQueries,
+            UnitLabelRepository unitLabelRepository,
             RaisingAlerts raising) {
         this.databases = databases;
         this.organisations = organisations;
-        this.model = model;
-        this.labels = labels;
+        this.readModelQueries = readModelQueries;
+        this.unitLabelRepository = unitLabelRepository;
         this.raising = raising;
     }
 
@@ -87,18 +87,18 @@ class RefusedAttempts implements Subscriber {
         Stream<Pieces.Stretch> loose = attempt.items().stream()
                 .map(some -> new Pieces.Stretch(some.batch(), new Run.Span(some.first(), some.last())));
         Stream<Pieces.Stretch> packed = attempt.units().stream()
-                .flatMap(label -> labels.unit(session, label).stream())
-                .flatMap(unit -> new Units(session).contents(unit).stream())
+                .flatMap(label -> unitLabelRepository.unit(session, label).stream())
+                .flatMap(unit -> new UnitRepository(session).contents(unit).stream())
                 .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
         return Pieces.of(Stream.concat(loose, packed)
-                .filter(some -> model.batch(session, some.ref()).isPresent())
+                .filter(some -> readModelQueries.batch(session, some.ref()).isPresent())
                 .toList());
     }
 
     private void store(Session session, String party, AttemptRefused attempt, Pieces.Stretch some, long at) {
         int first = some.span().first();
         int last = some.span().last();
-        for (Run run : Run.within(model.runs(session, some.ref(), first, last), first, last)) {
+        for (Run run : Run.within(readModelQueries.runs(session, some.ref(), first, last), first, last)) {
             ItemState state = run.state();
             if (!state.custodian().equals(party) && !state.addressee().equals(party)) {
                 String holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
@@ -130,7 +130,7 @@ class RefusedAttempts implements Subscriber {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        BrandGoods names = new BrandGoods(session);
+        BrandGoodsQueries names = new BrandGoodsQueries(session);
         List<AlertFinding.Reason> holders = all.stream()
                 .map(Attempt::holder)
                 .distinct()

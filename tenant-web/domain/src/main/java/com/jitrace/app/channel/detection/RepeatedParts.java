@@ -42,7 +42,7 @@ class RepeatedParts implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         PartCameTwice part = event.as(PartCameTwice.class);
         databases.of(brand, session -> {
-            BrandGoods names = new BrandGoods(session);
+            BrandGoodsQueries names = new BrandGoodsQueries(session);
             return raising.raise(
                     session,
                     new AlertFinding(

@@ -1,6 +1,6 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
@@ -32,7 +32,7 @@ class ReviewChore implements Chore {
     public Schedule schedule(OrganisationId organisation) {
         Sql firstCause = Sql.of(
                 "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
-                GoodsMarks.lostItems(),
+                GoodsMarkRepository.lostItems(),
                 NEVER);
         return (session, look) -> Math.max(
                 firstCause.number(session),

@@ -7,9 +7,9 @@ import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -70,9 +70,9 @@ class SightedGoods implements Subscriber {
 
     private static Stream<AlertFinding> findings(Session session, GoodsSighted sighted, long now) {
         Concern concern = Concern.valueOf(sighted.concern());
-        Sightings.PartnerLot lot = Sightings.PartnerLot.of(sighted);
-        Sightings ofLot = new Sightings(session, lot.condition()).with(concern);
-        Sightings ofBatch = new Sightings(session, Sql.of("ref = ?", sighted.batch())).with(concern);
+        SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
+        SightingRepository ofLot = new SightingRepository(session, lot.condition()).with(concern);
+        SightingRepository ofBatch = new SightingRepository(session, Sql.of("ref = ?", sighted.batch())).with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
             case OUTSIDE -> new Diversions(session, Thresholds.of(session), now).afterCheckOf(lot).stream();
@@ -105,9 +105,9 @@ class SightedGoods implements Subscriber {
     }
 
     /** A silent partner has probably sold the goods long ago. */
-    private static AlertFinding ofEndedPartner(Sightings.PartnerLot lot, Sightings sightings) {
+    private static AlertFinding ofEndedPartner(SightingRepository.PartnerLot lot, SightingRepository sightings) {
         AlertFinding.Extent extent = SightingFindings.extent(sightings);
-        boolean silent = !Arrivals.silentAmong(sightings.session(), List.of(lot.holder()))
+        boolean silent = !ArrivalQueries.silentAmong(sightings.session(), List.of(lot.holder()))
                 .isEmpty();
         return SightingFindings.ofLot(
                 AlertKind.ENDED_PARTNER,
@@ -118,7 +118,7 @@ class SightedGoods implements Subscriber {
     }
 
     private static AlertFinding ofBatch(
-            AlertKind kind, GoodsSighted sighted, Sightings sightings, AlertFinding.Extent extent, boolean weak) {
+            AlertKind kind, GoodsSighted sighted, SightingRepository sightings, AlertFinding.Extent extent, boolean weak) {
         return SightingFindings.backedBy(
                 sightings,
                 new AlertFinding(

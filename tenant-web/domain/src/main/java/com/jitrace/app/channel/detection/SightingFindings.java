@@ -3,7 +3,7 @@ package com.jitrace.app.channel.detection;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import java.util.List;
 
 /** Makes findings of sightings. */
@@ -12,27 +12,27 @@ final class SightingFindings {
 
     private SightingFindings() {}
 
-    static AlertFinding.Extent extent(Sightings sightings) {
-        Sightings.Sum sum = sightings.sum();
+    static AlertFinding.Extent extent(SightingRepository sightings) {
+        SightingRepository.Sum sum = sightings.sum();
         return new AlertFinding.Extent(sum.items(), sum.times(), sightings.places(AlertFinding.PLACES_MAX));
     }
 
-    static Strength byVoices(Sightings sightings) {
+    static Strength byVoices(SightingRepository sightings) {
         return sightings.voices() >= STRONG_FROM_VOICES ? Strength.STRONG : Strength.MEDIUM;
     }
 
     /** The finding as far as the sources of these sightings back it. */
-    static AlertFinding backedBy(Sightings sightings, AlertFinding finding) {
+    static AlertFinding backedBy(SightingRepository sightings, AlertFinding finding) {
         return sightings.areOfOneSource() ? finding.uncorroborated() : finding;
     }
 
-    static String subject(Sightings.PartnerLot lot) {
+    static String subject(SightingRepository.PartnerLot lot) {
         return String.join(" ", lot.holder(), lot.productId(), lot.ref(), lot.lot());
     }
 
     static AlertFinding ofLot(
             AlertKind kind,
-            Sightings.PartnerLot lot,
+            SightingRepository.PartnerLot lot,
             Strength strength,
             AlertFinding.Extent extent,
             List<AlertFinding.Reason> reasons) {

@@ -6,7 +6,7 @@ import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Cause;
 import com.jitrace.app.consumer.scananalysis.CodeSuspected;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.ReportedSteps;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,13 +44,13 @@ class SuspectedCodes implements Subscriber {
     private static final int CORROBORATED_FROM_SOURCES = 3;
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RaisingAlerts raising;
 
     @Inject
-    SuspectedCodes(Databases databases, ReadModel model, RaisingAlerts raising) {
+    SuspectedCodes(Databases databases, ReadModelQueries readModelQueries, RaisingAlerts raising) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.raising = raising;
     }
 
@@ -76,16 +76,16 @@ class SuspectedCodes implements Subscriber {
 
     /** Empty when the brand has marked the code since the event. */
     private Optional<AlertFinding> finding(Session session, String ref, int index, long time) {
-        History history = new Histories(session).of(ref, index, time);
+        History history = new CheckHistoryRepository(session).of(ref, index, time);
         if (history.score().level() == Level.NONE || !history.mark().isWatched()) {
             return Optional.empty();
         }
-        BrandGoods names = new BrandGoods(session);
-        ItemState state = model.state(session, ref, index);
+        BrandGoodsQueries names = new BrandGoodsQueries(session);
+        ItemState state = readModelQueries.state(session, ref, index);
         boolean sold =
                 state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
         int checks = sold ? history.sinceSale().checks() : history.checks();
-        Histories histories = new Histories(session);
+        CheckHistoryRepository histories = new CheckHistoryRepository(session);
         AlertFinding finding = new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
                 // after a mark the score restarts, and so does the alert
@@ -104,7 +104,7 @@ class SuspectedCodes implements Subscriber {
         if (!state.status().equals(ItemState.SOLD)) {
             return state.custody().holder();
         }
-        List<ItemEvent> way = model.journey(session, ref, index);
+        List<ItemEvent> way = readModelQueries.journey(session, ref, index);
         for (int at = way.size() - 1; at >= 0; at--) {
             if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
                 String reported = new ReportedSteps(way).partner(at);

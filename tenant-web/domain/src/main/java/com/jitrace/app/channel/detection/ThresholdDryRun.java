@@ -5,8 +5,8 @@ import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.DestinationShare;
 import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.ScoreReplay;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public record ThresholdDryRun(
         long red,
         long divertedLots,
         int suggestedPoints,
-        List<ScoreReplay.Peak> highest) {
+        List<ScoreReplayQueries.Peak> highest) {
     public static final int HIGHEST_MAX = 20;
 
     private static final int DAYS = 365;
@@ -45,7 +45,7 @@ public record ThresholdDryRun(
     /** Reads the stored checks once, in the caller's transaction on the brand's database. */
     static ThresholdDryRun of(Session session, Thresholds thresholds, long today) {
         Peaks peaks = new Peaks();
-        new ScoreReplay(session, thresholds).each(today - DAYS, peaks::add);
+        new ScoreReplayQueries(session, thresholds).each(today - DAYS, peaks::add);
         long items = Sql.of(
                         "SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
                 .number(session);
@@ -64,7 +64,7 @@ public record ThresholdDryRun(
     private static long divertedLots(Session session, Thresholds thresholds, long today) {
         Diversions present =
                 new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
-        Set<Sightings.PartnerLot> lots = new Sightings(session, Sql.of("epoch_day >= ?", today - DAYS))
+        Set<SightingRepository.PartnerLot> lots = new SightingRepository(session, Sql.of("epoch_day >= ?", today - DAYS))
                 .with(Concern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));
@@ -87,14 +87,14 @@ public record ThresholdDryRun(
 
     /** Sums peaks up in constant memory. */
     private static final class Peaks {
-        private static final Comparator<ScoreReplay.Peak> BY_POINTS =
-                Comparator.comparingDouble(ScoreReplay.Peak::points);
+        private static final Comparator<ScoreReplayQueries.Peak> BY_POINTS =
+                Comparator.comparingDouble(ScoreReplayQueries.Peak::points);
 
         private final Map<Level, Long> byLevel = new EnumMap<>(Level.class);
         private final long[] byPoints = new long[Thresholds.RED_POINTS + 1];
-        private final PriorityQueue<ScoreReplay.Peak> highest = new PriorityQueue<>(BY_POINTS);
+        private final PriorityQueue<ScoreReplayQueries.Peak> highest = new PriorityQueue<>(BY_POINTS);
 
-        void add(ScoreReplay.Peak peak) {
+        void add(ScoreReplayQueries.Peak peak) {
             byLevel.merge(peak.level(), 1L, Long::sum);
             byPoints[(int) Math.min(peak.points(), Thresholds.RED_POINTS)]++;
             if (peak.level() != Level.NONE) {
@@ -122,7 +122,7 @@ public record ThresholdDryRun(
             return points;
         }
 
-        List<ScoreReplay.Peak> highest() {
+        List<ScoreReplayQueries.Peak> highest() {
             return highest.stream().sorted(BY_POINTS.reversed()).toList();
         }
     }

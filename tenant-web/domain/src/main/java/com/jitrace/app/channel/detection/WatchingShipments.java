@@ -2,10 +2,10 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.goods.arrival.DeliveriesConfirmed;
 import com.jitrace.app.goods.delivery.DeliveryReportChanged;
 import com.jitrace.app.goods.delivery.DeliveryReportReceived;
@@ -98,7 +98,7 @@ public class WatchingShipments implements Subscriber {
                 FROM rm_holding h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
                 WHERE ? AND h.product_id <> '' AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
                   WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
-                GROUP BY h.addressee""", Alerts.lastDecisions(AlertKind.LATE_SHIPMENT), new Arrivals("h", now).isLate())
+                GROUP BY h.addressee""", AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT), new ArrivalQueries("h", now).isLate())
                 .list(session, LateGoods.class)
                 .stream()
                 .map(late -> new AlertFinding(

@@ -1,10 +1,10 @@
 package com.jitrace.app.channel.evidence;
 
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.ReadingCases;
 import com.jitrace.app.consumer.report.ReportFile;
-import com.jitrace.app.consumer.report.StoredReports;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -68,7 +68,7 @@ public class MakingEvidence {
 
     /** The items as CSV. */
     public Optional<String> list(long id, Language language) {
-        Optional<String> csv = cases.of(id, CaseFacts::items).map(items -> items.csv(Texts.in(language)));
+        Optional<String> csv = cases.of(id, CaseFactQueries::items).map(items -> items.csv(Texts.in(language)));
         csv.ifPresent(made -> log.record(user.required(), SecurityEvent.Kind.EXPORT, "case-" + id + ".csv"));
         return csv;
     }
@@ -103,13 +103,13 @@ public class MakingEvidence {
         }
     }
 
-    private static List<ReportFile> reports(CaseFacts facts, EvidenceChoice choice) {
+    private static List<ReportFile> reports(CaseFactQueries facts, EvidenceChoice choice) {
         Sql chosen = facts.reports()
                 .andIf(
                         true,
                         "r.id IN (?)",
                         choice.reports().stream().map(Sql::ascii).toList());
-        return new StoredReports(facts.session())
+        return new ProblemReportRepository(facts.session())
                 .list(chosen, 0, EvidenceChoice.REPORTS_MAX).stream()
                         .map(report -> ReportFile.of(facts.session(), report))
                         .toList();

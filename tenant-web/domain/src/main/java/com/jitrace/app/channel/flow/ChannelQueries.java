@@ -1,12 +1,12 @@
 package com.jitrace.app.channel.flow;
 
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.ChannelSumKind;
 import com.jitrace.app.consumer.scananalysis.ChannelSumQueries;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.consumer.scananalysis.Concern;
-import com.jitrace.app.consumer.scananalysis.Sightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -74,7 +74,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
     /** The same by city. */
     public List<PlaceSum> cities() {
         Map<String, CheckCounts> checks =
-                new HashMap<>(filter.partner().isEmpty() ? checksByRegion() : checks(Sightings.AREA));
+                new HashMap<>(filter.partner().isEmpty() ? checksByRegion() : checks(SightingRepository.AREA));
         if (filter.partner().isEmpty()) {
             new CityCheckQueries(session)
                     .byCity(ofFilter())
@@ -82,7 +82,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
         }
         return sums(
                 ofCities(checks, CheckCounts::plus),
-                ofCities(outside(ChannelSumKind.AREA, BY_CITY, Sightings.AREA), OutsideItems::plus));
+                ofCities(outside(ChannelSumKind.AREA, BY_CITY, SightingRepository.AREA), OutsideItems::plus));
     }
 
     /** Adds counties to their cities, and leaves out the regions that are no city. */
@@ -124,7 +124,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
         return flows(outside(
                 ChannelSumKind.AREA_FLOW,
                 BY_CITY,
-                "CONCAT(" + Sightings.ORIGIN_AREA + ", ' ', " + Sightings.AREA + ")"));
+                "CONCAT(" + SightingRepository.ORIGIN_AREA + ", ' ', " + SightingRepository.AREA + ")"));
     }
 
     private static List<GoodsFlow> flows(Map<String, OutsideItems> byEnds) {
@@ -181,7 +181,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
     }
 
     private Map<String, Voices> suspects(String index, Sql condition) {
-        List<String> accused = Alerts.accusedPartners(
+        List<String> accused = AlertRepository.accusedPartners(
                         AlertKind.DIVERSION, Duration.ofDays(firstDay()).toMillis())
                 .texts(session);
         return voices(
@@ -189,7 +189,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
                 "holder",
                 condition,
                 Sql.of(
-                        "NOT " + Sightings.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))",
+                        "NOT " + SightingRepository.OF_ONE_SOURCE + " AND (SUM(abroad) >= ? OR holder IN (?))",
                         RANKED_FROM_ITEMS_ABROAD,
                         accused));
     }
@@ -227,7 +227,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
         Map<String, Map<String, OutsideItems>> areas = new HashMap<>();
         voices(
                         index,
-                        "CONCAT(holder, ' ', " + Sightings.AREA + ")",
+                        "CONCAT(holder, ' ', " + SightingRepository.AREA + ")",
                         ofFilter().andIf(true, "holder IN (?)", partners),
                         Sql.of("TRUE"))
                 .forEach((key, voices) -> {
@@ -313,7 +313,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
     private Map<String, Voices> voices(String index, String key, Sql condition, Sql having) {
         return byKey(
                 Sql.of(
-                        "SELECT " + key + ", " + Sightings.VOICES
+                        "SELECT " + key + ", " + SightingRepository.VOICES
                                 + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
                                 + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
                         Concern.OUTSIDE.name(),

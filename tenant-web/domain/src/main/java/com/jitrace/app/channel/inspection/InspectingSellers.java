@@ -2,13 +2,13 @@ package com.jitrace.app.channel.inspection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.channel.casefacts.ItemLine;
-import com.jitrace.app.channel.casefacts.VisitedItems;
+import com.jitrace.app.channel.casefacts.VisitedItemQueries;
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.casework.CaseLog;
+import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStep;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
@@ -97,7 +97,7 @@ public class InspectingSellers {
                 ShelfItem.sign(answer.verdict(), item, place),
                 answer.verdict().product().map(ProductData::name).orElse(""),
                 Optional.of(item),
-                Optional.of(unitOfWork.inOwnDatabase(session -> new VisitedItems(session).line(item))));
+                Optional.of(unitOfWork.inOwnDatabase(session -> new VisitedItemQueries(session).line(item))));
     }
 
     /** Opens a case, and gives it to the signed-in person. */
@@ -115,12 +115,12 @@ public class InspectingSellers {
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
         return new Opened(unitOfWork.inOwnDatabase(session -> {
             long id = raising.raise(session, finding).orElseThrow().id();
-            new Alerts(session).assign(id, unitOfWork.user().accountId(), unitOfWork.now());
-            new VisitedItems(session).add(id, items(shelf.values().stream()));
+            new AlertRepository(session).assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            new VisitedItemQueries(session).add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
-                    .forEach(item -> new Alerts(session).addCode(id, item.ref(), item.index()));
+                    .forEach(item -> new AlertRepository(session).addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {
-                new CaseLog(session, id)
+                new CaseLogRepository(session, id)
                         .add(new CaseEntry(
                                 CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
             }

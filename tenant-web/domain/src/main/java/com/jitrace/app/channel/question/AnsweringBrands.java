@@ -29,10 +29,10 @@ public class AnsweringBrands {
 
     /** The open ones, then the answered ones, each newest first; after the first {@code offset}. */
     public List<BrandQuestion> all(int offset) {
-        return unitOfWork.inOwnDatabase(session -> new StoredQuestions(session)
+        return unitOfWork.inOwnDatabase(session -> new CaseQuestionRepository(session)
                 .where(Sql.of(
                         "alert_id = ? ORDER BY answered_at > 0, asked_at DESC, id LIMIT ? OFFSET ?",
-                        StoredQuestions.RECEIVED,
+                        CaseQuestionRepository.RECEIVED,
                         ROWS_MAX,
                         offset)));
     }
@@ -41,15 +41,15 @@ public class AnsweringBrands {
     public Map<String, Long> waiting() {
         return unitOfWork.inOwnDatabase(Sql.of(
                 "SELECT brand_name, COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0 GROUP BY brand_name",
-                StoredQuestions.RECEIVED)::sums);
+                CaseQuestionRepository.RECEIVED)::sums);
     }
 
     /** A question is answered once. */
     public CaseOutcome answer(String id, String words) {
         return unitOfWork.inOwnDatabase(session -> {
-            StoredQuestions questions = new StoredQuestions(session);
+            CaseQuestionRepository questions = new CaseQuestionRepository(session);
             List<BrandQuestion> question =
-                    questions.where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), StoredQuestions.RECEIVED));
+                    questions.where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), CaseQuestionRepository.RECEIVED));
             if (question.isEmpty()) {
                 return CaseOutcome.NOT_FOUND;
             } else if (!CaseEntry.areWords(words)) {

@@ -2,12 +2,12 @@ package com.jitrace.app.channel.question;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.casework.CaseLog;
+import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseOutcome;
 import com.jitrace.app.channel.casework.CaseStep;
 import com.jitrace.app.organisation.account.Accounts;
@@ -57,7 +57,7 @@ public class AskingPartners {
 
     /** @param withItems whether the partner also gets the product, the lot, and the items with their units, days of shipment and places */
     public CaseOutcome ask(long id, String words, boolean withItems) {
-        Optional<Alert> known = unitOfWork.inOwnDatabase(session -> new Alerts(session).find(id));
+        Optional<Alert> known = unitOfWork.inOwnDatabase(session -> new AlertRepository(session).find(id));
         if (known.isEmpty()) {
             return CaseOutcome.NOT_FOUND;
         } else if (!canAnswer(known.get())) {
@@ -67,7 +67,7 @@ public class AskingPartners {
         }
         SignedIn who = unitOfWork.user();
         String party = known.get().finding().partner();
-        return unitOfWork.inOwnDatabase(session -> new CaseLog(session, id).step(alert -> {
+        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
             if (!alert.finding().partner().equals(party)) {
                 return CaseOutcome.NOBODY_TO_ASK;
             } else if (Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id)
@@ -84,9 +84,9 @@ public class AskingPartners {
                     unitOfWork.now(),
                     "",
                     0);
-            new Alerts(session).namePartner(id);
-            new StoredQuestions(session).add(question, id, who.accountId());
-            new CaseLog(session, id)
+            new AlertRepository(session).namePartner(id);
+            new CaseQuestionRepository(session).add(question, id, who.accountId());
+            new CaseLogRepository(session, id)
                     .add(new CaseEntry(
                             CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
             events.publish(session, new PartnerAsked(question.id(), id));
@@ -113,7 +113,7 @@ public class AskingPartners {
 
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
     private BrandQuestion.AskedGoods goods(Session session, Alert alert) {
-        CaseItems items = new CaseFacts(session, alert, unitOfWork.now()).items();
+        CaseItems items = new CaseFactQueries(session, alert, unitOfWork.now()).items();
         boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
                 .contains(alert.finding().kind());
         List<ItemLine> lines = items.lines().stream()

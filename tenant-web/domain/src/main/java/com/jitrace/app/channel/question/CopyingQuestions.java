@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.question;
 
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.casework.CaseLog;
+import com.jitrace.app.channel.casework.CaseLogRepository;
 import com.jitrace.app.channel.casework.CaseStep;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -54,7 +54,7 @@ class CopyingQuestions implements Subscriber {
                 ? event.as(PartnerAsked.class).question()
                 : event.as(BrandAnswered.class).question();
         BrandQuestion question = databases
-                .of(organisation, session -> new StoredQuestions(session).find(id))
+                .of(organisation, session -> new CaseQuestionRepository(session).find(id))
                 .orElseThrow();
         Optional<OrganisationId> other = organisations
                 .partyById(question.party())
@@ -71,9 +71,9 @@ class CopyingQuestions implements Subscriber {
 
     private void deliver(OrganisationId partner, BrandQuestion question, StoredEvent event) {
         databases.of(partner, session -> {
-            StoredQuestions questions = new StoredQuestions(session);
+            CaseQuestionRepository questions = new CaseQuestionRepository(session);
             if (questions.find(question.id()).isEmpty()) {
-                questions.add(question, StoredQuestions.RECEIVED, "");
+                questions.add(question, CaseQuestionRepository.RECEIVED, "");
             }
             return true;
         });
@@ -94,9 +94,9 @@ class CopyingQuestions implements Subscriber {
                                     question.party())
                             .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
                     for (Asker asker : askers) {
-                        if (new StoredQuestions(session)
+                        if (new CaseQuestionRepository(session)
                                 .answer(question.id(), question.answer(), question.answeredAt())) {
-                            new CaseLog(session, asker.alert())
+                            new CaseLogRepository(session, asker.alert())
                                     .add(new CaseEntry(
                                             CaseStep.ANSWERED,
                                             asker.partner(),

@@ -2,16 +2,16 @@ package com.jitrace.app.consumer.availability;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.EventRows;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecalledItems;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,13 +48,13 @@ class WarnedBatches {
             .build();
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CodeLookup codeLookup;
 
     @Inject
-    WarnedBatches(Databases databases, ReadModel model, CodeLookup codeLookup) {
+    WarnedBatches(Databases databases, ReadModelQueries readModelQueries, CodeLookup codeLookup) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.codeLookup = codeLookup;
     }
 
@@ -84,12 +84,12 @@ class WarnedBatches {
     }
 
     private Set<String> load(Session session, OrganisationId brand) {
-        Map<String, List<Run.Span>> lost = new GoodsMarks(session).newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
-        Map<String, List<Integer>> copied = new Histories(session).copied(COPIED_CODES_PER_BRAND_MAX);
+        Map<String, List<Run.Span>> lost = new GoodsMarkRepository(session).newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
+        Map<String, List<Integer>> copied = new CheckHistoryRepository(session).copied(COPIED_CODES_PER_BRAND_MAX);
         Set<String> refs = Stream.of(
-                        new RecalledItems(model, session).partlyRecalledBatches(),
+                        new RecalledItemQueries(readModelQueries, session).partlyRecalledBatches(),
                         List.copyOf(lost.keySet()),
-                        new EventRows(session).ownBatchesWith("stolen"),
+                        new ItemEventRepository(session).ownBatchesWith("stolen"),
                         List.copyOf(copied.keySet()))
                 .flatMap(List::stream)
                 .distinct()

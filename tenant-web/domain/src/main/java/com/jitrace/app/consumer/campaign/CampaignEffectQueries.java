@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.campaign;
 
 import com.jitrace.app.consumer.campaign.CampaignEffect.ScanRate;
-import com.jitrace.app.consumer.scananalysis.ScannedItems;
+import com.jitrace.app.consumer.scananalysis.ScannedItemQueries;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.release.ReleasedItems;
+import com.jitrace.app.sync.release.ReleasedItemQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -37,18 +37,18 @@ class CampaignEffectQueries {
     }
 
     private Optional<ScanRate> rate(Campaign campaign, LocalDate first, LocalDate last, LocalDate today) {
-        if (last.isBefore(first) || !ScannedItems.areKept(first, today)) {
+        if (last.isBefore(first) || !ScannedItemQueries.areKept(first, today)) {
             return Optional.empty();
         }
-        Sql batches = ReleasedItems.batchesOf(campaign.getProductId().orElse(""));
+        Sql batches = ReleasedItemQueries.batchesOf(campaign.getProductId().orElse(""));
         long end = last.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
         List<String> countries =
                 campaign.getMarkets().stream().map(Areas::country).toList();
         return Optional.of(new ScanRate(
                         first,
                         last,
-                        ScannedItems.count(session, batches, first, last, countries),
-                        ReleasedItems.countBefore(session, batches, end)))
+                        ScannedItemQueries.count(session, batches, first, last, countries),
+                        ReleasedItemQueries.countBefore(session, batches, end)))
                 .filter(rate -> rate.released() > 0);
     }
 }

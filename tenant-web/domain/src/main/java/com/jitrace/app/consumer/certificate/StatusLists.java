@@ -6,7 +6,7 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -55,15 +55,15 @@ public class StatusLists {
             .expireAfterWrite(LIST_KEPT)
             .build();
     private final Databases databases;
-    private final BatchOwners batches;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final BrandSigners signers;
     private final BaseUrl base;
     private final Clock clock;
 
     @Inject
-    StatusLists(Databases databases, BatchOwners batches, BrandSigners signers, BaseUrl base, Clock clock) {
+    StatusLists(Databases databases, BatchOwnerRepository batchOwnerRepository, BrandSigners signers, BaseUrl base, Clock clock) {
         this.databases = databases;
-        this.batches = batches;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.signers = signers;
         this.base = base;
         this.clock = clock;
@@ -99,7 +99,7 @@ public class StatusLists {
                 first + BITS - 1,
                 isSet);
         String address = address(ref, purpose, number, jwt);
-        return batches.owner(ref).map(brand -> {
+        return batchOwnerRepository.owner(ref).map(brand -> {
             Edition edition =
                     new Edition(address, databases.read(brand, Sql.of("SELECT height FROM rm_cursor")::number));
             return signed.get(edition, missing -> sign(brand, address, purpose, set, jwt))

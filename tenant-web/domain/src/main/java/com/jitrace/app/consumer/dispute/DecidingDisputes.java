@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRights;
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItems;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
@@ -122,7 +122,7 @@ public class DecidingDisputes {
             case VOID -> announce(session, file, Dispute.Kind.VOID);
             case UPHOLD -> announce(session, file, Dispute.Kind.UPHOLD);
             case ACCEPT -> {
-                new ClaimRights(session, file.item()).grant(dispute.buyerKey());
+                new ClaimRightRepository(session, file.item()).grant(dispute.buyerKey());
                 dispute.close(session, DisputeCase.Outcome.ACCEPTED);
             }
             case DECLINE -> dispute.close(session, DisputeCase.Outcome.DECLINED);

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRights;
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemName;
@@ -56,7 +56,7 @@ public record DisputeCase(
                         "REPLACE INTO owner_dispute (id, item, buyer_key, buyer_words, opened_at, decision) VALUES (?, 'OPEN')",
                         List.of(id, item.id(), buyerKey, words, item.now()))
                 .execute(session);
-        new ClaimRights(session, item).noteCodeKnown();
+        new ClaimRightRepository(session, item).noteCodeKnown();
     }
 
     void close(Session session, Outcome outcome) {

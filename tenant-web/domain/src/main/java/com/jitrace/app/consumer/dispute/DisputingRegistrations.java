@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRights;
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
@@ -77,7 +77,7 @@ public class DisputingRegistrations {
         return DisputeCase.where(session, ofBuyer(item, key)).stream()
                 .map(DisputeCase::decision)
                 .filter(outcome ->
-                        outcome != DisputeCase.Outcome.ACCEPTED || new ClaimRights(session, item).isGranted(key))
+                        outcome != DisputeCase.Outcome.ACCEPTED || new ClaimRightRepository(session, item).isGranted(key))
                 .findFirst();
     }
 

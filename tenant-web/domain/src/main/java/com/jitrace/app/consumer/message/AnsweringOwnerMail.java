@@ -5,7 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,25 +26,25 @@ public class AnsweringOwnerMail {
     }
 
     private final Databases databases;
-    private final BatchOwners batches;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     @Inject
-    AnsweringOwnerMail(Databases databases, BatchOwners batches) {
+    AnsweringOwnerMail(Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.databases = databases;
-        this.batches = batches;
+        this.batchOwnerRepository = batchOwnerRepository;
     }
 
     /** Gives the number of items concerned. */
     public OwnerAnswer<Integer> answer(String token, MailChoice choice) {
         Matcher parts = LINK.matcher(token);
-        Optional<OrganisationId> brand = parts.matches() ? batches.owner(parts.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand = parts.matches() ? batchOwnerRepository.owner(parts.group(1)) : Optional.empty();
         int items = brand.map(found -> databases.of(found, session -> apply(session, parts.group(2), choice)))
                 .orElse(0);
         return items == 0 ? OwnerRefusal.MAIL_LINK.answer() : OwnerAnswer.of(items);
     }
 
     private static int apply(Session session, String token, MailChoice choice) {
-        List<Long> ids = new ContactRows(session)
+        List<Long> ids = new OwnerContactRepository(session)
                 .where(Sql.of("token = ?", token)).stream().map(Contact::id).toList();
         String change = switch (choice) {
             case CONFIRM -> "UPDATE owner_contact SET confirmed = TRUE";

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.recall.RecallCoverage;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,18 +19,18 @@ import org.hibernate.Session;
 @Allowed(Role.BRAND_ADMIN)
 public class CountingReachedOwners {
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    CountingReachedOwners(UnitOfWork unitOfWork, ReadModel model) {
+    CountingReachedOwners(UnitOfWork unitOfWork, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Empty unless the recall is in force. */
     public Optional<RecallReach> count(long recall) {
         return unitOfWork.inOwnDatabase(
-                session -> RecallCoverage.of(model, session, recall).map(coverage -> reach(session, coverage)));
+                session -> RecallCoverage.of(readModelQueries, session, recall).map(coverage -> reach(session, coverage)));
     }
 
     private static RecallReach reach(Session session, RecallCoverage recall) {
@@ -42,7 +42,7 @@ public class CountingReachedOwners {
         Map<String, Long> owned =
                 tally(session, recall, Sql.of("""
                 SELECT ref, first_index, 'OWNED' FROM rm_event WHERE ref IN (?) AND act IN ('claim', ?)
-                GROUP BY ref, first_index HAVING MAX(IF(act = 'claim', leaf_index, 0)) = MAX(leaf_index)""", recall.items().keySet(), ContactRows.RELEASING_ACTS));
+                GROUP BY ref, first_index HAVING MAX(IF(act = 'claim', leaf_index, 0)) = MAX(leaf_index)""", recall.items().keySet(), OwnerContactRepository.RELEASING_ACTS));
         return new RecallReach(
                 owned.getOrDefault("OWNED", 0L),
                 outcomes.getOrDefault("PUSHED", 0L),

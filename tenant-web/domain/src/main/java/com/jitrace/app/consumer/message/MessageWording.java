@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.document.Documents;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -25,22 +25,22 @@ import org.hibernate.Session;
 class MessageWording {
     private record Words(String title, String body) {}
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Catalogue catalogue;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final Organisations organisations;
     private final Databases databases;
 
     @Inject
     MessageWording(
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Catalogue catalogue,
-            Documents documents,
+            DocumentRepository documentRepository,
             Organisations organisations,
             Databases databases) {
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.catalogue = catalogue;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.organisations = organisations;
         this.databases = databases;
     }
@@ -65,13 +65,13 @@ class MessageWording {
     private Optional<Words> words(Session session, String brand, Topic topic, Contact to) {
         Texts text = Texts.in(to.language());
         String key = "owner-message." + topic.kind();
-        String product = model.batch(session, to.item().batch())
+        String product = readModelQueries.batch(session, to.item().batch())
                 .flatMap(batch -> catalogue.find(session, batch.productId()))
                 .map(found -> found.sheet().words(text).name())
                 .orElse(brand);
         return switch (topic.kind()) {
             case RECALL ->
-                model.recallsInForce(session).stream()
+                readModelQueries.recallsInForce(session).stream()
                         .filter(flag ->
                                 Topic.ofRecall(flag.blockTime(), flag.doc()).equals(topic))
                         .findFirst()
@@ -88,7 +88,7 @@ class MessageWording {
     }
 
     private String notice(Session session, RecallFlag flag, Language language) {
-        return documents
+        return documentRepository
                 .document(session, flag.doc())
                 .map(json -> RecallNotice.of(json).in(Texts.in(language)))
                 .map(notice -> " " + notice.reason() + " · " + notice.remedy())

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,17 +27,17 @@ class OwnerNotifications implements Subscriber {
     private static final String DISPUTE = ENTRY + "dispute";
     private static final Set<String> TYPES = Stream.concat(
                     Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReady.TYPE, ServiceRecorded.TYPE, OwnersRecordsLost.TYPE),
-                    ContactRows.ENDING_ACTS.stream().map(ENTRY::concat))
+                    OwnerContactRepository.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SendingOwnerMessages sending;
 
     @Inject
-    OwnerNotifications(Databases databases, ReadModel model, SendingOwnerMessages sending) {
+    OwnerNotifications(Databases databases, ReadModelQueries readModelQueries, SendingOwnerMessages sending) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.sending = sending;
     }
 
@@ -59,7 +59,7 @@ class OwnerNotifications implements Subscriber {
             }
             // the read model may be in the middle of a rebuild
             if (event.type().startsWith(ENTRY)
-                    && model.cursor(session).height()
+                    && readModelQueries.cursor(session).height()
                             < event.as(EntryCertified.class).height()) {
                 return Result.TRY_LATER;
             }
@@ -89,7 +89,7 @@ class OwnerNotifications implements Subscriber {
                 sending.add(
                         session,
                         new Topic(Topic.Kind.RESTORE, event.key()),
-                        new ContactRows(session).audience(Sql.of("TRUE")));
+                        new OwnerContactRepository(session).audience(Sql.of("TRUE")));
             case TakerReady.TYPE -> {
                 TakerReady ready = event.as(TakerReady.class);
                 tell(session, Topic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
@@ -97,7 +97,7 @@ class OwnerNotifications implements Subscriber {
             default ->
                 event.as(EntryCertified.class)
                         .ranges()
-                        .forEach(item -> new ContactRows(session).eraseOfFormerOwners(ItemName.parse(item)));
+                        .forEach(item -> new OwnerContactRepository(session).eraseOfFormerOwners(ItemName.parse(item)));
         }
     }
 
@@ -105,15 +105,15 @@ class OwnerNotifications implements Subscriber {
         sending.add(
                 session,
                 new Topic(kind, topic),
-                new ContactRows(session).audience(ContactRows.about(ItemName.parse(item))));
+                new OwnerContactRepository(session).audience(OwnerContactRepository.about(ItemName.parse(item))));
     }
 
     private void tellOfRecalls(Session session, long blockTime) {
-        for (RecallCoverage recall : RecallCoverage.read(model, session, flag -> flag.blockTime() == blockTime)) {
+        for (RecallCoverage recall : RecallCoverage.read(readModelQueries, session, flag -> flag.blockTime() == blockTime)) {
             sending.add(
                     session,
                     Topic.of(recall),
-                    new ContactRows(session)
+                    new OwnerContactRepository(session)
                             .audience(Sql.of("ref IN (?)", recall.items().keySet())).stream()
                                     .filter(target -> recall.covers(target.item()))
                                     .toList());

@@ -7,7 +7,7 @@ import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,13 +22,13 @@ public class RenewingPushAddresses {
     static final int BATCHES_MAX = 100;
 
     private final Databases databases;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final PushSender push;
 
     @Inject
-    RenewingPushAddresses(Databases databases, BatchOwners batchOwners, PushSender push) {
+    RenewingPushAddresses(Databases databases, BatchOwnerRepository batchOwnerRepository, PushSender push) {
         this.databases = databases;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.push = push;
     }
 
@@ -45,18 +45,18 @@ public class RenewingPushAddresses {
             return OwnerRefusal.PUSH_ADDRESS.answer();
         }
         return OwnerAnswer.of(batches.stream()
-                .flatMap(ref -> batchOwners.owner(ref).stream())
+                .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
                 .distinct()
                 .mapToInt(brand -> databases.of(brand, session -> move(session, earlier, renewed)))
                 .sum());
     }
 
     private static int move(Session session, String earlier, String renewed) {
-        ContactRows rows = new ContactRows(session);
+        OwnerContactRepository rows = new OwnerContactRepository(session);
         String recipient = Secrets.sha256(renewed);
         List<Contact> contacts = rows.where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
         for (Contact contact : contacts) {
-            if (rows.where(Sql.of("? AND recipient = ?", ContactRows.about(contact.item()), recipient))
+            if (rows.where(Sql.of("? AND recipient = ?", OwnerContactRepository.about(contact.item()), recipient))
                     .isEmpty()) {
                 Sql.of(
                                 "UPDATE owner_contact SET address = ?, recipient = ? WHERE id = ?",

@@ -72,7 +72,7 @@ public class SendingBrandNews {
         } else if (lately.size() >= NEWS_A_WEEK_MAX) {
             return Optional.of(CareRefusal.NEWS_TOO_OFTEN);
         }
-        List<OwnerMessageRows.Target> audience = new ContactRows(session)
+        List<OwnerMessageRepository.Target> audience = new OwnerContactRepository(session)
                 .audience(Sql.of("news")
                         .andIf(
                                 draft.product().isPresent(),
@@ -88,7 +88,7 @@ public class SendingBrandNews {
                         id,
                         content,
                         audience.stream()
-                                .map(OwnerMessageRows.Target::recipient)
+                                .map(OwnerMessageRepository.Target::recipient)
                                 .distinct()
                                 .count(),
                         unitOfWork.now())

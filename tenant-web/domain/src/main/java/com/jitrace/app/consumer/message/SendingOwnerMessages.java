@@ -53,7 +53,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return (session, look) -> new OwnerMessageRows(session, look.now()).firstDueAt();
+        return (session, look) -> new OwnerMessageRepository(session, look.now()).firstDueAt();
     }
 
     @Override
@@ -62,7 +62,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     }
 
     /** Queues messages in the caller's transaction, and begins to send after its commit. */
-    void add(Session session, Topic topic, List<OwnerMessageRows.Target> audience) {
+    void add(Session session, Topic topic, List<OwnerMessageRepository.Target> audience) {
         if (!audience.isEmpty()) {
             rows(session).add(topic, audience);
             runner.wakeAfterCommit(kind());
@@ -80,12 +80,12 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
         }
         Map<PushOutcome, List<DueMessage>> pushed = push(by(Contact.Medium.PUSH, worded));
         boolean more = databases.of(brand, session -> {
-            OwnerMessageRows rows = rows(session);
+            OwnerMessageRepository rows = rows(session);
             // also those without words: a recall is missing for a while when the read model is rebuilt
             rows.tryLater(due);
-            rows.end(letters.stream().map(WordedMessage::due).toList(), OwnerMessageRows.State.MAILED);
-            rows.end(pushed.getOrDefault(PushOutcome.ACCEPTED, List.of()), OwnerMessageRows.State.PUSHED);
-            rows.end(pushed.getOrDefault(PushOutcome.REFUSED, List.of()), OwnerMessageRows.State.FAILED);
+            rows.end(letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
+            rows.end(pushed.getOrDefault(PushOutcome.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
+            rows.end(pushed.getOrDefault(PushOutcome.REFUSED, List.of()), OwnerMessageRepository.State.FAILED);
             eraseGone(session, pushed.getOrDefault(PushOutcome.GONE, List.of()));
             return rows.firstDueAt() <= rows.now();
         });
@@ -103,7 +103,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
 
     private void eraseGone(Session session, List<DueMessage> gone) {
         if (!gone.isEmpty()) {
-            rows(session).end(gone, OwnerMessageRows.State.FAILED);
+            rows(session).end(gone, OwnerMessageRepository.State.FAILED);
             Sql.of(
                             "DELETE FROM owner_contact WHERE recipient IN (?)",
                             gone.stream()
@@ -119,7 +119,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
                 .toList();
     }
 
-    private OwnerMessageRows rows(Session session) {
-        return new OwnerMessageRows(session, clock.millis());
+    private OwnerMessageRepository rows(Session session) {
+        return new OwnerMessageRepository(session, clock.millis());
     }
 }

@@ -85,7 +85,7 @@ public class SubscribingOwners {
                 Sql.of(
                         "UPDATE owner_contact SET news = ? WHERE ?",
                         request.subject().equals("yes"),
-                        ContactRows.about(item.name())));
+                        OwnerContactRepository.about(item.name())));
     }
 
     /** @param request its subject is push, for all phones, or mail */
@@ -97,7 +97,7 @@ public class SubscribingOwners {
                 Set.of("push", "mail"),
                 Sql.of(
                         "DELETE FROM owner_contact WHERE ? AND medium = ?",
-                        ContactRows.about(item.name()),
+                        OwnerContactRepository.about(item.name()),
                         request.subject().toUpperCase(Locale.ROOT)));
     }
 
@@ -118,7 +118,7 @@ public class SubscribingOwners {
     private Contact add(
             OwnableItem item, Contact.Medium medium, String address, OwnerRequest request, Language language) {
         return unitOfWork.inDatabaseOf(item.issued().brand(), session -> {
-            ContactRows rows = new ContactRows(session);
+            OwnerContactRepository rows = new OwnerContactRepository(session);
             Contact added =
                     rows.add(item, medium, address, Secrets.sha256(request.subject()), language, unitOfWork.newId());
             rows.keepNewest(item.name(), medium, medium == Contact.Medium.PUSH ? PHONES_MAX : 1);
@@ -128,7 +128,7 @@ public class SubscribingOwners {
 
     private OwnerAnswer<MessageChoices> choices(OwnableItem item) {
         return unitOfWork.readDatabaseOf(item.issued().brand(), session -> {
-            List<Contact> contacts = new ContactRows(session).where(ContactRows.about(item.name()));
+            List<Contact> contacts = new OwnerContactRepository(session).where(OwnerContactRepository.about(item.name()));
             Optional<Contact> mailbox = contacts.stream()
                     .filter(contact -> contact.medium() == Contact.Medium.MAIL)
                     .findFirst();

@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.sync.document.Commitments;
@@ -106,7 +106,7 @@ public class ClaimingItems {
     /** A registration that contradicts the record stays off the chain, so that the item on record can still be shipped and sold. */
     private Optional<OwnerRefusal> refusal(
             Session session, OwnableItem item, String secret, String key, Optional<Purchase> buyersWord) {
-        ClaimRights rights = new ClaimRights(session, item);
+        ClaimRightRepository rights = new ClaimRightRepository(session, item);
         if (rights.isGranted(key) || rights.isReceipt(secret)) {
             return Optional.empty();
         } else if (RECEIPT_CODE.matcher(secret).matches()) {
@@ -128,7 +128,7 @@ public class ClaimingItems {
         if (refusal.isEmpty() && contradiction.isEmpty()) {
             RegisteredAfterFarCheck.of(
                             item,
-                            new Histories(session)
+                            new CheckHistoryRepository(session)
                                     .of(item.issued().ref(), item.issued().index(), item.now()))
                     .ifPresent(registered -> events.publish(session, registered));
         }
@@ -138,7 +138,7 @@ public class ClaimingItems {
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
     private static boolean isPlaceKnown(Session session, ItemWay way) {
         return !way.territory().isEmpty()
-                && Arrivals.silentAmong(session, List.of(way.holder())).isEmpty();
+                && ArrivalQueries.silentAmong(session, List.of(way.holder())).isEmpty();
     }
 
     /** Alerts the brand if this is the hidden code of an item that it has not released. */
@@ -146,7 +146,7 @@ public class ClaimingItems {
         if (item.verdict().state() == State.NOT_RELEASED
                 && checkHiddenCode(item, typed) instanceof OwnerAnswer.Granted) {
             relay.alone(item, session -> {
-                new ClaimRights(session, item).noteCodeKnown();
+                new ClaimRightRepository(session, item).noteCodeKnown();
                 events.publish(
                         session,
                         new RegisteredUnreleased(

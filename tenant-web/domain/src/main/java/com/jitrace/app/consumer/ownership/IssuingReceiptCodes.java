@@ -90,7 +90,7 @@ public class IssuingReceiptCodes {
         String secret = unitOfWork.newId();
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
         return relay.alone(item, session -> {
-            new ClaimRights(session, item).keepReceipt(secret, expires.toEpochMilli());
+            new ClaimRightRepository(session, item).keepReceipt(secret, expires.toEpochMilli());
             return OwnerAnswer.of(new ReceiptCode(
                     new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
         });

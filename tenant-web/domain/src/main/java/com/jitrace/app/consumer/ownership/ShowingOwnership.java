@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.merkle.Hash;
@@ -45,14 +45,14 @@ public class ShowingOwnership {
 
     private final OwnerRelay relay;
     private final OwnableItems items;
-    private final BatchOwners batches;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final Databases databases;
 
     @Inject
-    ShowingOwnership(OwnerRelay relay, OwnableItems items, BatchOwners batches, Databases databases) {
+    ShowingOwnership(OwnerRelay relay, OwnableItems items, BatchOwnerRepository batchOwnerRepository, Databases databases) {
         this.relay = relay;
         this.items = items;
-        this.batches = batches;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.databases = databases;
     }
 
@@ -136,7 +136,7 @@ public class ShowingOwnership {
     public Optional<OpenLink> find(String number) {
         return Optional.of(number)
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
-                .flatMap(given -> batches.owner(given.substring(0, REF_CHARACTERS)))
+                .flatMap(given -> batchOwnerRepository.owner(given.substring(0, REF_CHARACTERS)))
                 .flatMap(brand -> databases.of(brand, session -> row(session, number)))
                 .flatMap(row -> items.findStored(row.item())
                         .filter(item -> item.isOwnedSince(row.since())

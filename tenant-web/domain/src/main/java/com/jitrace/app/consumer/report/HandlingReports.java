@@ -54,15 +54,15 @@ public class HandlingReports {
     public List<ProblemReport> all(ReportFilter filter, int offset) {
         return databases.of(
                 user.required().organisation(),
-                session -> new StoredReports(session).list(filter.condition(), offset, ROWS_MAX));
+                session -> new ProblemReportRepository(session).list(filter.condition(), offset, ROWS_MAX));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public ListRows<ProblemReport> page(ReportFilter filter, ListQuery query) {
         OrganisationId own = user.required().organisation();
         return databases
-                .of(own, session -> new StoredReports(session).listed(filter.condition(), query))
-                .load(ids -> databases.of(own, session -> new StoredReports(session).load(ids)));
+                .of(own, session -> new ProblemReportRepository(session).listed(filter.condition(), query))
+                .load(ids -> databases.of(own, session -> new ProblemReportRepository(session).load(ids)));
     }
 
     /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */
@@ -70,7 +70,7 @@ public class HandlingReports {
     public List<String> unclosed(ReportFilter filter, long until) {
         return databases.of(
                 user.required().organisation(),
-                session -> new StoredReports(session)
+                session -> new ProblemReportRepository(session)
                         .unclosed(filter.condition().andIf(true, "r.reported_at <= ?", until), CLOSED_REPORTS_MAX));
     }
 
@@ -158,7 +158,7 @@ public class HandlingReports {
         return databases.of(user.required().organisation(), session -> {
             Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
             report.ifPresent(one -> {
-                new StoredReports(session)
+                new ProblemReportRepository(session)
                         .erase(List.of(one.id()), clock.millis())
                         .ifPresent(closed -> events.publish(session, closed));
                 log.record(session, user.required(), SecurityEvent.Kind.REPORT_ERASED, one.reference());

@@ -35,7 +35,7 @@ class ReportErasureChore implements Chore {
     public Schedule schedule(OrganisationId organisation) {
         boolean ended = organisations.hasEnded(organisation);
         return (session, look) ->
-                ended && !new StoredReports(session).unclosed(Sql.of("TRUE"), 1).isEmpty()
+                ended && !new ProblemReportRepository(session).unclosed(Sql.of("TRUE"), 1).isEmpty()
                         ? look.now()
                         : Sql.of(
                                         "SELECT COALESCE(MIN(changed_at) + ?, ?) FROM problem_report WHERE erased = 0",
@@ -57,7 +57,7 @@ class ReportErasureChore implements Chore {
                             clock.millis() - KEPT.toMillis(),
                             REPORTS_PER_RUN)
                     .texts(session);
-            new StoredReports(session).erase(old, clock.millis()).ifPresent(closed -> events.publish(session, closed));
+            new ProblemReportRepository(session).erase(old, clock.millis()).ifPresent(closed -> events.publish(session, closed));
             return true;
         });
     }

@@ -124,7 +124,7 @@ public class Reporting {
                 host);
         return readers.presentBrand(subject)
                 .filter(brand -> !unitOfWork
-                                .inDatabaseOf(brand.id(), session -> new StoredReports(session).list(same, 0, 1))
+                                .inDatabaseOf(brand.id(), session -> new ProblemReportRepository(session).list(same, 0, 1))
                                 .isEmpty()
                         || report(
                                         subject,
@@ -137,7 +137,7 @@ public class Reporting {
 
     /** Returns the key of a text when a limit is reached. */
     private Optional<String> keep(Session session, ProblemReport report, List<CleanPhoto> photos, Answered answered) {
-        StoredReports stored = new StoredReports(session);
+        ProblemReportRepository stored = new ProblemReportRepository(session);
         long bytes = photos.stream().mapToLong(photo -> photo.jpeg().length).sum()
                 + answered.bundle().length
                 + answered.words().getBytes(StandardCharsets.UTF_8).length;
@@ -200,7 +200,7 @@ public class Reporting {
                 .map(id -> unitOfWork.inDatabaseOf(id, session -> {
                     List<String> ids = found(session, token).map(ProblemReport::id).stream()
                             .toList();
-                    new StoredReports(session)
+                    new ProblemReportRepository(session)
                             .erase(ids, unitOfWork.now())
                             .ifPresent(closed -> events.publish(session, closed));
                     return !ids.isEmpty();

@@ -30,7 +30,7 @@ final class ChannelSumRepository {
             return stage == Stage.CHECKS ? day <= lastDay : stage != Stage.CLEARING;
         }
 
-        boolean hasItem(Histories.Item item) {
+        boolean hasItem(CheckHistoryRepository.Item item) {
             int order = item.ref().compareTo(lastRef);
             return stage == Stage.COMPLETE
                     || (stage == Stage.SIGHTINGS && (order < 0 || (order == 0 && item.index() <= lastItem)));
@@ -40,7 +40,7 @@ final class ChannelSumRepository {
     private final Session session;
     private final Progress progress;
     private final ChannelSumChanges changes = new ChannelSumChanges();
-    private final Set<Histories.Item> changingItems = new LinkedHashSet<>();
+    private final Set<CheckHistoryRepository.Item> changingItems = new LinkedHashSet<>();
     private boolean checksChanged;
 
     /** Takes the lock. */
@@ -68,9 +68,9 @@ final class ChannelSumRepository {
     }
 
     /** Call it before these items' sightings outside a territory change. */
-    void willChange(Collection<Histories.Item> items) {
-        List<Histories.Item> further = new ArrayList<>();
-        for (Histories.Item item : items) {
+    void willChange(Collection<CheckHistoryRepository.Item> items) {
+        List<CheckHistoryRepository.Item> further = new ArrayList<>();
+        for (CheckHistoryRepository.Item item : items) {
             if (progress.hasItem(item) && changingItems.add(item)) {
                 further.add(item);
             }
@@ -81,7 +81,7 @@ final class ChannelSumRepository {
     /** The same for the items of some rows of {@code item_sighting}. */
     void willChange(Sql sightings) {
         willChange(Sql.of("SELECT DISTINCT ref, item_index FROM item_sighting WHERE ? FOR UPDATE", sightings)
-                .list(session, row -> new Histories.Item(row.getString(1), row.getInt(2))));
+                .list(session, row -> new CheckHistoryRepository.Item(row.getString(1), row.getInt(2))));
     }
 
     /** Call it once, after all changes. */
@@ -98,7 +98,7 @@ final class ChannelSumRepository {
     }
 
     /** These reads lock, because the transaction's snapshot may be older than its turn. */
-    private void countSightings(List<Histories.Item> items, int sign) {
+    private void countSightings(List<CheckHistoryRepository.Item> items, int sign) {
         for (int from = 0; from < items.size(); from += ITEMS_PER_QUERY_MAX) {
             List<Sql> keys = items.subList(from, Math.min(items.size(), from + ITEMS_PER_QUERY_MAX)).stream()
                     .map(item -> Sql.of("ref = ? AND item_index = ?", item.ref(), item.index()))
@@ -109,8 +109,8 @@ final class ChannelSumRepository {
 
     private List<ChannelSumChanges.Sighting> sightings(Sql items, String lock) {
         return Sql.of(
-                        "SELECT ref, item_index, epoch_day, guessed, holder, place, origin, " + Sightings.AREA
-                                + " AS area, " + Sightings.ORIGIN_AREA
+                        "SELECT ref, item_index, epoch_day, guessed, holder, place, origin, " + SightingRepository.AREA
+                                + " AS area, " + SightingRepository.ORIGIN_AREA
                                 + " AS origin_area FROM item_sighting FORCE INDEX (PRIMARY) WHERE (?) AND concern = ?"
                                 + lock,
                         items,
@@ -187,7 +187,7 @@ final class ChannelSumRepository {
                         "SELECT ref, item_index FROM item_sighting FORCE INDEX (PRIMARY) WHERE ? ORDER BY ref, item_index LIMIT 1 OFFSET ?",
                         later,
                         PORTION_ROWS)
-                .first(session, row -> new Histories.Item(row.getString(1), row.getInt(2)))
+                .first(session, row -> new CheckHistoryRepository.Item(row.getString(1), row.getInt(2)))
                 .ifPresentOrElse(
                         last -> {
                             Sql portion = later.andIf(

@@ -27,7 +27,7 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
     }
 
     public Optional<Route> routeOf(GoodsSighted sighted) {
-        return routes(Sightings.rowOf(sighted), "", 1).stream().findFirst();
+        return routes(SightingRepository.rowOf(sighted), "", 1).stream().findFirst();
     }
 
     /** Those that so many items took in the period. */
@@ -37,7 +37,7 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
 
     /** Those that so many items of one lot took in the period. */
     public List<Route> routesOfLots(int itemsMin) {
-        return routes(inPeriod(), ", " + Sightings.LOT, itemsMin);
+        return routes(inPeriod(), ", " + SightingRepository.LOT, itemsMin);
     }
 
     private List<Route> routes(Sql condition, String furtherGroups, int itemsMin) {
@@ -51,35 +51,35 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
     }
 
     /** The lots of which so many items took the route, at any time. */
-    public List<Sightings.PartnerLot> lots(Route route, int itemsMin) {
+    public List<SightingRepository.PartnerLot> lots(Route route, int itemsMin) {
         return Sql.of(
                         "SELECT holder, product_id, lot, MAX(IF(lot = '', ref, '')) AS ref FROM item_sighting WHERE holder = ? AND ?"
-                                + " GROUP BY holder, " + Sightings.LOT + " HAVING COUNT(*) >= ?",
+                                + " GROUP BY holder, " + SightingRepository.LOT + " HAVING COUNT(*) >= ?",
                         route.holder(),
                         in(List.of(route.destination())),
                         itemsMin)
-                .list(session, Sightings.PartnerLot.class);
+                .list(session, SightingRepository.PartnerLot.class);
     }
 
     /** The partner's unsold items that were checked with a place in the period. */
-    public Sightings ofPartner(String party) {
-        return new Sightings(session, Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
+    public SightingRepository ofPartner(String party) {
+        return new SightingRepository(session, Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
     }
 
     /** The same for a lot, at any time. */
-    public Sightings ofLot(Sightings.PartnerLot lot) {
-        return new Sightings(session, lot.condition()).and(NAMED);
+    public SightingRepository ofLot(SightingRepository.PartnerLot lot) {
+        return new SightingRepository(session, lot.condition()).and(NAMED);
     }
 
-    public Sightings onRoute(Sightings some, Route route) {
+    public SightingRepository onRoute(SightingRepository some, Route route) {
         return some.and("?", in(List.of(route.destination())));
     }
 
-    public Sightings withoutNeighbours(Sightings some) {
+    public SightingRepository withoutNeighbours(SightingRepository some) {
         return some.and("NOT neighbour");
     }
 
-    public int locatedItems(Sightings some) {
+    public int locatedItems(SightingRepository some) {
         return some.and("located").items();
     }
 

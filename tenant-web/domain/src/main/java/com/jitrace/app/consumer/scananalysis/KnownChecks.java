@@ -26,7 +26,7 @@ public class KnownChecks {
     /** For rows that no web node has written. */
     private static final Duration AGE_MAX = Duration.ofMinutes(15);
 
-    /** The row of {@link FirstChecks} up to which a brand's pages are complete. Pages are read and replaced under its lock. */
+    /** The row of {@link FirstCheckRepository} up to which a brand's pages are complete. Pages are read and replaced under its lock. */
     private static final class Position {
         private final ReentrantLock lock = new ReentrantLock();
         private volatile long number;
@@ -52,15 +52,15 @@ public class KnownChecks {
         this.cache = cache;
     }
 
-    /** Like {@link Histories#of}; a first check at another web node shows after the {@link QueryCache}'s delay. Call it without a transaction. */
+    /** Like {@link CheckHistoryRepository#of}; a first check at another web node shows after the {@link QueryCache}'s delay. Call it without a transaction. */
     public History of(Session session, OrganisationId brand, String ref, int index, long now) {
-        long last = cache.get(session, FirstChecks.LAST_NUMBER, List.of(), new FirstChecks(session)::lastNumber);
+        long last = cache.get(session, FirstCheckRepository.LAST_NUMBER, List.of(), new FirstCheckRepository(session)::lastNumber);
         PageKey key = new PageKey(positions.get(brand, unknown -> new Position(last)), ref, index / PAGE_ITEMS);
         return Optional.ofNullable(key.brand().number >= last ? pages.getIfPresent(key) : null)
                 .or(() -> renewed(session, brand, key, last))
                 .filter(page -> !page.get(index % PAGE_ITEMS))
                 .map(page -> History.NONE.on(Duration.ofMillis(now).toDays()))
-                .orElseGet(() -> new Histories(session).of(ref, index, now));
+                .orElseGet(() -> new CheckHistoryRepository(session).of(ref, index, now));
     }
 
     /** Never waits for the lock, because its holder may hang in the database. */
@@ -71,7 +71,7 @@ public class KnownChecks {
         }
         try {
             if (position.number < last) {
-                Optional<List<Histories.Item>> added = new FirstChecks(session).between(position.number, last);
+                Optional<List<CheckHistoryRepository.Item>> added = new FirstCheckRepository(session).between(position.number, last);
                 if (added.isEmpty()) {
                     positions.invalidate(brand);
                     return Optional.empty();
@@ -80,7 +80,7 @@ public class KnownChecks {
                 position.number = last;
             }
             BitSet page = Optional.ofNullable(pages.getIfPresent(key))
-                    .orElseGet(() -> new Histories(session).among(key.ref(), key.number() * PAGE_ITEMS, PAGE_ITEMS));
+                    .orElseGet(() -> new CheckHistoryRepository(session).among(key.ref(), key.number() * PAGE_ITEMS, PAGE_ITEMS));
             pages.put(key, page);
             return Optional.of(page);
         } finally {
@@ -89,7 +89,7 @@ public class KnownChecks {
     }
 
     /** Readers take no lock, so the page is copied. */
-    private void add(Position position, Histories.Item item) {
+    private void add(Position position, CheckHistoryRepository.Item item) {
         pages.asMap().computeIfPresent(new PageKey(position, item.ref(), item.index() / PAGE_ITEMS), (key, page) -> {
             BitSet more = new BitSet();
             more.or(page);

@@ -40,36 +40,36 @@ public class StoringChecks {
         if (checks.isEmpty()) {
             return;
         }
-        Map<Histories.Item, List<Check>> byItem = checks.stream()
+        Map<CheckHistoryRepository.Item, List<Check>> byItem = checks.stream()
                 .collect(Collectors.groupingBy(
-                        check -> new Histories.Item(
+                        check -> new CheckHistoryRepository.Item(
                                 check.item().ref(), check.item().index()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         databases.of(brand, session -> {
             Thresholds thresholds = Thresholds.of(session);
             DerivedKeys keys = keyring.derived(session, brand);
-            Map<Histories.Item, History> histories = new Histories(session).lock(List.copyOf(byItem.keySet()));
-            CheckRows rows = new CheckRows(session, clock.instant());
+            Map<CheckHistoryRepository.Item, History> histories = new CheckHistoryRepository(session).lock(List.copyOf(byItem.keySet()));
+            CheckBatchRepository rows = new CheckBatchRepository(session, clock.instant());
             byItem.forEach((item, ofItem) -> histories.put(
                     item, add(session, rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
             rows.store();
             rows.sighted().stream()
                     .filter(sighted ->
-                            Objects.requireNonNull(histories.get(new Histories.Item(sighted.batch(), sighted.item())))
+                            Objects.requireNonNull(histories.get(new CheckHistoryRepository.Item(sighted.batch(), sighted.item())))
                                             .sources()
                                     > 1)
-                    .filter(sighted -> Sightings.isConfirmed(session, sighted))
+                    .filter(sighted -> SightingRepository.isConfirmed(session, sighted))
                     .forEach(sighted -> events.publish(session, new SightingConfirmed(sighted)));
-            new Histories(session).store(histories);
-            checks.stream().mapToLong(Check::epochDay).min().ifPresent(day -> CheckRows.forgetOld(session, day));
+            new CheckHistoryRepository(session).store(histories);
+            checks.stream().mapToLong(Check::epochDay).min().ifPresent(day -> CheckBatchRepository.forgetOld(session, day));
             return true;
         });
     }
 
     private History add(
             Session session,
-            CheckRows rows,
+            CheckBatchRepository rows,
             History before,
             List<Check> checks,
             Thresholds thresholds,

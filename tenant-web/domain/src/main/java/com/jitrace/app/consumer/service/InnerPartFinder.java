@@ -11,9 +11,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -55,7 +55,7 @@ class InnerPartFinder {
     private final CodeLookup codeLookup;
     private final SupplyOriginService origins;
     private final ServicePartRepository serviceParts;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     InnerPartFinder(
@@ -63,12 +63,12 @@ class InnerPartFinder {
             CodeLookup codeLookup,
             SupplyOriginService origins,
             ServicePartRepository serviceParts,
-            ReadModel model) {
+            ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.origins = origins;
         this.serviceParts = serviceParts;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Empty unless the scanned part is inside a bought part of the item now: by its maker's record, or by an earlier swap. */
@@ -96,7 +96,7 @@ class InnerPartFinder {
                 .orElseGet(() -> !databases
                         .read(
                                 original.batch().brand(),
-                                session -> new Genealogy(session)
+                                session -> new PartQueries(session)
                                         .inside(
                                                 item.ref(),
                                                 new Run.Span(item.index(), item.index()),
@@ -109,7 +109,7 @@ class InnerPartFinder {
         return databases
                 .read(
                         item.brand(),
-                        session -> new Genealogy(session)
+                        session -> new PartQueries(session)
                                 .codedContents(item.ref(), new Run.Span(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
@@ -146,9 +146,9 @@ class InnerPartFinder {
         return databases.read(
                 spare.brand(),
                 session -> Set.of(ItemState.RELEASED, ItemState.SOLD)
-                                .contains(model.state(session, spare.ref(), spare.index())
+                                .contains(readModelQueries.state(session, spare.ref(), spare.index())
                                         .status())
-                        && !new BlockedContents(session, model)
+                        && !new BlockedContents(session, readModelQueries)
                                 .own(spare.ref(), new Run.Span(spare.index(), spare.index()))
                                 .has(spare.index()));
     }

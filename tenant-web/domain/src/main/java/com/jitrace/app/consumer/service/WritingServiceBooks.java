@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -98,7 +98,7 @@ public class WritingServiceBooks {
     /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
     String workshopName(OrganisationId brand, String party) {
         return unitOfWork
-                .readDatabaseOf(brand, session -> new PartnerRows(session).name(party))
+                .readDatabaseOf(brand, session -> new PartnershipRepository(session).name(party))
                 .orElse(unitOfWork.user().organisationName());
     }
 

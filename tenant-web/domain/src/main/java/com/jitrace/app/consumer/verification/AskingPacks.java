@@ -14,7 +14,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.context.ContextQuery;
 import com.jitrace.app.goods.context.ItemContexts;
 import com.jitrace.app.goods.context.LabelAddress;
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -50,7 +50,7 @@ public class AskingPacks {
     private final ItemContexts contexts;
     private final PackCalls calls;
     private final PackLabels labels;
-    private final BrandPhrases phrases;
+    private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
     AskingPacks(
@@ -59,8 +59,8 @@ public class AskingPacks {
             ItemContexts contexts,
             PackCalls calls,
             PackLabels labels,
-            BrandPhrases phrases) {
-        this.phrases = phrases;
+            BrandPhraseRepository brandPhraseRepository) {
+        this.brandPhraseRepository = brandPhraseRepository;
         this.databases = databases;
         this.organisations = organisations;
         this.contexts = contexts;
@@ -85,7 +85,7 @@ public class AskingPacks {
                                 List.of(new Run.Span(item.index(), item.index()))))
                 .stream()
                 .flatMap(group -> group.packs().stream())
-                .map(one -> one.translatedBy(values -> phrases.of(item.brand(), values)))
+                .map(one -> one.translatedBy(values -> brandPhraseRepository.of(item.brand(), values)))
                 .toList();
         List<PackFinding> findings = items.stream()
                 .flatMap(one -> calls.verdictReasons(one).stream())
@@ -141,7 +141,7 @@ public class AskingPacks {
     }
 
     private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
-        PhraseBook book = phrases.of(
+        PhraseBook book = brandPhraseRepository.of(
                 brand,
                 rows.stream()
                         .flatMap(row -> Stream.of(row.label(), row.value()))

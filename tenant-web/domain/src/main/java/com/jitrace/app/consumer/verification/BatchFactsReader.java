@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
@@ -9,15 +9,15 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
-import com.jitrace.app.goods.mark.GoodsMarks;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -31,10 +31,10 @@ class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
             facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0), "product", "rm_product", "rm_batch");
     private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
-                    List.of("delivery_report", "site", PresentingBrand.SETTINGS_TABLE, Arrivals.CONFIRMATIONS),
-                    GoodsMarks.TABLES,
-                    SupplyLinks.TABLES,
-                    Alerts.TABLES)
+                    List.of("delivery_report", "site", PresentingBrand.SETTINGS_TABLE, ArrivalQueries.CONFIRMATIONS),
+                    GoodsMarkRepository.TABLES,
+                    SupplyLinkQueries.TABLES,
+                    AlertRepository.TABLES)
             .flatMap(List::stream)
             .toArray(String[]::new));
     private static final QueryCache.Query<LotFacts> LOT =
@@ -55,14 +55,14 @@ class BatchFactsReader {
     record LotFacts(String label, LotDays days) {}
 
     private final Catalogue catalogue;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Commitments commitments;
     private final QueryCache cache;
 
     @Inject
-    BatchFactsReader(Catalogue catalogue, ReadModel model, Commitments commitments, QueryCache cache) {
+    BatchFactsReader(Catalogue catalogue, ReadModelQueries readModelQueries, Commitments commitments, QueryCache cache) {
         this.catalogue = catalogue;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.commitments = commitments;
         this.cache = cache;
     }
@@ -71,13 +71,13 @@ class BatchFactsReader {
         return cache.get(session, BATCH, List.of(item.ref(), cursor.rightsHeight()), () -> {
             Optional<Product> product = catalogue.find(session, item.productId());
             Optional<String> certified =
-                    model.product(session, item.productId()).map(CertifiedProduct::sheetHash);
+                    readModelQueries.product(session, item.productId()).map(CertifiedProduct::sheetHash);
             return new BatchFacts(
                     product,
                     product.map(Product::sheet),
                     product.filter(known -> certified.equals(Optional.of(known.sheetHash())))
                             .map(Product::sheetText),
-                    model.batch(session, item.ref()).map(CertifiedBatch::leafIndex));
+                    readModelQueries.batch(session, item.ref()).map(CertifiedBatch::leafIndex));
         });
     }
 

@@ -1,14 +1,14 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.delivery.MissingGoods;
+import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.mark.GoodsMarks;
-import com.jitrace.app.goods.supplied.SupplyLinks;
-import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -31,30 +31,30 @@ record BatchFlags(
         return Sql.of(
                         "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
                                 + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
-                        MissingGoods.anyOf(ref),
-                        GoodsMarks.anyOf(ref, productId),
-                        Alerts.doubtedItems(ref),
-                        SupplyLinks.anyOf(ref),
+                        MissingGoodsQueries.anyOf(ref),
+                        GoodsMarkRepository.anyOf(ref, productId),
+                        AlertRepository.doubtedItems(ref),
+                        SupplyLinkQueries.anyOf(ref),
                         DeliveryConfirmationQueries.anyOf(ref),
                         PresentingBrand.HIDES_TERRITORIES,
-                        SiteRows.ownCountries())
+                        SiteRepository.ownCountries())
                 .list(session, BatchFlags.class)
                 .getFirst();
     }
 
     boolean isMissing(Session session, IssuedItem item, ItemState state) {
-        return anyMissing && new MissingGoods(session).contains(item.ref(), item.index(), state);
+        return anyMissing && new MissingGoodsQueries(session).contains(item.ref(), item.index(), state);
     }
 
     GoodsMark mark(Session session, IssuedItem item) {
-        return anyMarked ? new GoodsMarks(session).of(item.ref(), item.index(), item.productId()) : GoodsMark.NONE;
+        return anyMarked ? new GoodsMarkRepository(session).of(item.ref(), item.index(), item.productId()) : GoodsMark.NONE;
     }
 
     boolean isDoubted(Session session, IssuedItem item) {
         return anyDoubted
                 && Sql.of(
                                         "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",
-                                        Alerts.doubtedItems(item.ref()),
+                                        AlertRepository.doubtedItems(item.ref()),
                                         item.index())
                                 .number(session)
                         > 0;
@@ -63,7 +63,7 @@ record BatchFlags(
     boolean isSupplied(Session session, IssuedItem item, ItemState state) {
         return anySupplied
                 && state.status().equals(ItemState.SOLD)
-                && new SupplyLinks(session).standInOf(item.ref(), item.index()).isPresent();
+                && new SupplyLinkQueries(session).standInOf(item.ref(), item.index()).isPresent();
     }
 
     List<String> homes() {

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -13,13 +13,13 @@ import jakarta.inject.Inject;
 class CustomerRecalls {
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    CustomerRecalls(Databases databases, CodeLookup codeLookup, ReadModel model) {
+    CustomerRecalls(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The state stays, because the item's proof has only its own entries. Call it outside transactions. */
@@ -38,7 +38,7 @@ class CustomerRecalls {
     /** A customer may have supplied it to the next. */
     private boolean isRecalledByCustomer(IssuedBatch batch, int index) {
         return databases
-                .read(batch.brand(), session -> new SupplyLinks(session).standInOf(batch.ref(), index))
+                .read(batch.brand(), session -> new SupplyLinkQueries(session).standInOf(batch.ref(), index))
                 .flatMap(standIn -> codeLookup
                         .findBatch(standIn.batch())
                         .filter(theirs ->
@@ -48,7 +48,7 @@ class CustomerRecalls {
 
     private boolean isRecalled(IssuedBatch batch, int index) {
         return !databases
-                .read(batch.brand(), session -> model.recalls(session, batch.productId(), batch.ref(), index))
+                .read(batch.brand(), session -> readModelQueries.recalls(session, batch.productId(), batch.ref(), index))
                 .isEmpty();
     }
 }

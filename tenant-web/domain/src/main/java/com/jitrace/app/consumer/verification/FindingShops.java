@@ -4,13 +4,13 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -34,14 +34,14 @@ public class FindingShops {
     }
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
 
     @Inject
-    FindingShops(Databases databases, ReadModel model, QueryCache cache) {
+    FindingShops(Databases databases, ReadModelQueries readModelQueries, QueryCache cache) {
         this.cache = cache;
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
@@ -81,14 +81,14 @@ public class FindingShops {
     /** Most of a brand's thousands of dealers have none. */
     private List<CertifiedAuthorisation> ofPartnersWithSites(Session session) {
         Set<String> parties =
-                new SiteRows(session).countsByPartner(Sql.of("TRUE")).keySet();
-        return model.authorisationsOfAny(session, List.copyOf(parties));
+                new SiteRepository(session).countsByPartner(Sql.of("TRUE")).keySet();
+        return readModelQueries.authorisationsOfAny(session, List.copyOf(parties));
     }
 
     private static Shops in(Session session, String region, List<String> here) {
         // for a whole country, no shop is near
         List<String> places = Regions.known(region) ? Areas.overlapping(region) : List.of(Areas.country(region));
-        SiteRows sites = new SiteRows(session);
+        SiteRepository sites = new SiteRepository(session);
         List<Site> shops = sites.where(
                 Sql.of("kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))", places, here),
                 SHOPS_MAX + 1);

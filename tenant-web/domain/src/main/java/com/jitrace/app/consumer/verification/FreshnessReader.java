@@ -7,7 +7,7 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,7 +60,7 @@ class FreshnessReader {
                 item.index(),
                 item.productId(),
                 state.lot(),
-                new Units(session)
+                new UnitRepository(session)
                         .around(state.unit()).stream().map(PackedUnit::id).collect(Collectors.toSet()));
         return pending.stream()
                 .flatMap(decision -> waiting.among(decision.statements()).stream())

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.assembly.ShownParts;
+import com.jitrace.app.supply.assembly.ShownPartQueries;
 import com.jitrace.app.sync.journey.KnownJourneys;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
@@ -15,7 +15,7 @@ import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 class ItemFactsReader {
     private final BatchFactsReader batches;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final HolderQueries holders;
     private final ItemHistoryReader history;
     private final FreshnessReader freshness;
@@ -37,12 +37,12 @@ class ItemFactsReader {
     @Inject
     ItemFactsReader(
             BatchFactsReader batches,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             HolderQueries holders,
             ItemHistoryReader history,
             FreshnessReader freshness) {
         this.batches = batches;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.holders = holders;
         this.history = history;
         this.freshness = freshness;
@@ -62,7 +62,7 @@ class ItemFactsReader {
             Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
         List<Outbox.OnTheWay> pending = freshness.pending(session, item);
         KnownJourneys.ItemAtCursor recorded = history.recorded(session, item, progress);
-        ReadModel.StateAtCursor current = recorded.current();
+        ReadModelQueries.StateAtCursor current = recorded.current();
         ItemState state = current.state();
         Cursor cursor = current.cursor();
         BatchFactsReader.BatchFacts batch = batches.of(session, item, cursor);
@@ -76,7 +76,7 @@ class ItemFactsReader {
                 new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
         BatchFlags flags = batches.flags(session, item);
         WholeProduct whole = state.status().equals(ItemState.CONSUMED)
-                ? WholeProduct.around(session, model, item)
+                ? WholeProduct.around(session, readModelQueries, item)
                 : WholeProduct.NONE;
         GoodsMark mark = whole.mark() == GoodsMark.NONE ? flags.mark(session, item) : whole.mark();
         ItemFacts facts = new ItemFacts(
@@ -87,7 +87,7 @@ class ItemFactsReader {
                 journey,
                 product.filter(Product::showsParts)
                         .map(shown ->
-                                new ShownParts(session).in(item.productId(), item.ref(), item.index(), brandParty))
+                                new ShownPartQueries(session).in(item.productId(), item.ref(), item.index(), brandParty))
                         .orElse(List.of()),
                 history.sale(journey, state.status()),
                 history.recall(session, item, product, lot.label(), current),

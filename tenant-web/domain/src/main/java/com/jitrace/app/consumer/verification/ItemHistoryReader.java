@@ -11,7 +11,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.journey.KnownJourneys;
 import com.jitrace.app.sync.projection.ProjectionProgress;
@@ -19,7 +19,7 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRecalls;
 import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,19 +36,19 @@ import org.hibernate.Session;
 @ApplicationScoped
 class ItemHistoryReader {
     private final KnownRecalls recalls;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final KnownJourneys journeys;
     private final QueryCache cache;
     private final KnownChecks checks;
 
     @Inject
     ItemHistoryReader(
-            KnownRecalls recalls, Documents documents, KnownJourneys journeys, QueryCache cache, KnownChecks checks) {
+            KnownRecalls recalls, DocumentRepository documentRepository, KnownJourneys journeys, QueryCache cache, KnownChecks checks) {
         this.checks = checks;
         this.cache = cache;
         this.journeys = journeys;
         this.recalls = recalls;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
     }
 
     /** @param openings of the steps' commitments by commitment, unless they were erased */
@@ -144,13 +144,13 @@ class ItemHistoryReader {
             IssuedItem item,
             Optional<Product> product,
             String lotLabel,
-            ReadModel.StateAtCursor state) {
+            ReadModelQueries.StateAtCursor state) {
         List<RecallFlag> flags = recalls.ofItem(session, item.productId(), item.ref(), item.index(), state);
         if (flags.isEmpty()) {
             return Optional.empty();
         }
         RecallFlag flag = flags.get(flags.size() - 1);
-        Optional<RecallNotice> notice = documents.document(session, flag.doc()).map(RecallNotice::of);
+        Optional<RecallNotice> notice = documentRepository.document(session, flag.doc()).map(RecallNotice::of);
         return Optional.of(new Verdict.Recall(
                 flag.target().scope(),
                 subject(flag.target(), item, product, lotLabel),

@@ -9,12 +9,12 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.sync.document.Documents;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -30,8 +30,8 @@ class ProductVerdicts {
     private final Databases databases;
     private final Organisations organisations;
     private final Catalogue catalogue;
-    private final ReadModel model;
-    private final Documents documents;
+    private final ReadModelQueries readModelQueries;
+    private final DocumentRepository documentRepository;
     private final BatchFactsReader facts;
 
     @Inject
@@ -39,14 +39,14 @@ class ProductVerdicts {
             Databases databases,
             Organisations organisations,
             Catalogue catalogue,
-            ReadModel model,
-            Documents documents,
+            ReadModelQueries readModelQueries,
+            DocumentRepository documentRepository,
             BatchFactsReader facts) {
         this.databases = databases;
         this.organisations = organisations;
         this.catalogue = catalogue;
-        this.model = model;
-        this.documents = documents;
+        this.readModelQueries = readModelQueries;
+        this.documentRepository = documentRepository;
         this.facts = facts;
     }
 
@@ -54,7 +54,7 @@ class ProductVerdicts {
         Organisation named = organisations.find(brand).orElseThrow();
         return databases.read(brand, session -> {
             Product product = catalogue.find(session, productId).orElseThrow();
-            List<Verdict.Recall> recalls = model.recallsInForce(session).stream()
+            List<Verdict.Recall> recalls = readModelQueries.recallsInForce(session).stream()
                     .filter(flag -> concerns(session, flag.target(), productId))
                     .map(flag -> recall(session, flag, product))
                     .distinct()
@@ -99,25 +99,25 @@ class ProductVerdicts {
     }
 
     private boolean concerns(Session session, RecallFlag.Target recalled, String product) {
-        Predicate<String> isBatchOfProduct = ref -> model.batch(session, ref)
+        Predicate<String> isBatchOfProduct = ref -> readModelQueries.batch(session, ref)
                 .filter(batch -> batch.productId().equals(product))
                 .isPresent();
         return switch (recalled.scope()) {
             case "product" -> recalled.target().equals(product);
             case "lot" ->
-                new Genealogy(session)
+                new PartQueries(session)
                         .lot(recalled.target())
                         .filter(lot -> lot.productId().equals(product))
                         .isPresent();
             case "unit" ->
-                new Units(session)
+                new UnitRepository(session)
                         .contents(recalled.target()).stream().map(ItemRun::ref).anyMatch(isBatchOfProduct);
             default -> isBatchOfProduct.test(recalled.target());
         };
     }
 
     private Verdict.Recall recall(Session session, RecallFlag flag, Product product) {
-        Optional<RecallNotice> notice = documents.document(session, flag.doc()).map(RecallNotice::of);
+        Optional<RecallNotice> notice = documentRepository.document(session, flag.doc()).map(RecallNotice::of);
         String subject = switch (flag.target().scope()) {
             case "product" -> product.name();
             case "lot" -> facts.lot(session, flag.target().target()).label();

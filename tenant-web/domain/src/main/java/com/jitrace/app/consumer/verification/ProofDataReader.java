@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.KnownRecalls;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -41,7 +41,7 @@ class ProofDataReader {
         SortedSet<Long> leaves = new TreeSet<>();
         gathered.batch().issueLeaf().ifPresent(leaves::add);
         journey.forEach(step -> leaves.add(step.event().leafIndex()));
-        leaves.addAll(new Units(session).leaves(units));
+        leaves.addAll(new UnitRepository(session).leaves(units));
         addRecalls(session, item, gathered.cursor(), leaves);
         Optional<AdoptedSerials.SerialOpening> serial =
                 codeLookup.serial(session, item).flatMap(printed -> serials.open(session, item));

@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -65,7 +65,7 @@ public class PublicSerials {
         return databases.read(
                 brand,
                 session -> cache.get(
-                        session, AdoptionRows.WEAKEST, List.of(gtin), () -> AdoptedSerials.weakestOf(session, gtin)));
+                        session, SerialAdoptionRepository.WEAKEST, List.of(gtin), () -> AdoptedSerials.weakestOf(session, gtin)));
     }
 
     /**

@@ -3,10 +3,10 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.mark.GoodsMarks;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ record WholeProduct(String name, GoodsMark mark) {
     private static final int LEVELS_MAX = 16;
     private static final int USES_MAX = 1_000;
 
-    static WholeProduct around(Session session, ReadModel model, IssuedItem part) {
+    static WholeProduct around(Session session, ReadModelQueries readModelQueries, IssuedItem part) {
         return Stream.iterate(
                         use(session, part.ref(), part.index()),
                         Optional::isPresent,
@@ -32,15 +32,15 @@ record WholeProduct(String name, GoodsMark mark) {
                 .limit(LEVELS_MAX)
                 .flatMap(Optional::stream)
                 .reduce((inner, outer) -> outer)
-                .flatMap(use -> model.batch(session, use.parentRef())
+                .flatMap(use -> readModelQueries.batch(session, use.parentRef())
                         .map(batch -> new WholeProduct(
                                 String.join("", Catalogue.names(session, List.of(batch.productId()))),
-                                new GoodsMarks(session).of(use.parentRef(), use.parentIndex(), batch.productId()))))
+                                new GoodsMarkRepository(session).of(use.parentRef(), use.parentIndex(), batch.productId()))))
                 .orElse(NONE);
     }
 
     private static Optional<PartUse> use(Session session, String ref, int index) {
-        return new Genealogy(session)
+        return new PartQueries(session)
                 .usesOf(ref, new Run.Span(index, index), USES_MAX).stream()
                         .filter(PartUse::inside)
                         .findFirst();

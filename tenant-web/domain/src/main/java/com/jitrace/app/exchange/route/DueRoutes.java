@@ -32,7 +32,7 @@ public class DueRoutes implements Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new RouteRows(session).firstDueAt();
+        return (session, look) -> new RouteRepository(session).firstDueAt();
     }
 
     @Override

@@ -55,16 +55,16 @@ public class ManagingRoutes {
 
     /** By name, without their secrets. */
     public List<Route> all() {
-        return asAdministrator(session -> new RouteRows(session).all());
+        return asAdministrator(session -> new RouteRepository(session).all());
     }
 
     public Optional<Route> find(String id) {
-        return asAdministrator(session -> new RouteRows(session).find(id));
+        return asAdministrator(session -> new RouteRepository(session).find(id));
     }
 
     /** The newest first. */
     public List<RouteReceipt> receipts(String routeId, boolean failedOnly, int offset) {
-        return asAdministrator(session -> new ReceiptRows(session)
+        return asAdministrator(session -> new RouteReceiptRepository(session)
                 .list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset));
     }
 
@@ -82,33 +82,33 @@ public class ManagingRoutes {
     /** The failed documents that nobody has dealt with, by route. */
     public Map<String, Long> countFailed() {
         return asAdministrator(
-                session -> new ReceiptRows(session).countFailed(unitOfWork.now() - FAILURE_IS_TASK_FOR.toMillis()));
+                session -> new RouteReceiptRepository(session).countFailed(unitOfWork.now() - FAILURE_IS_TASK_FOR.toMillis()));
     }
 
     public boolean dismissFailed(String id) {
-        return change(id, (session, route) -> new ReceiptRows(session).dismissFailed(id));
+        return change(id, (session, route) -> new RouteReceiptRepository(session).dismissFailed(id));
     }
 
     /** Also ends a pause. */
     public boolean runNow(String id) {
         return change(id, (session, route) -> {
-            new RouteRows(session).pause(id, false);
+            new RouteRepository(session).pause(id, false);
             due.wake(session, id);
         });
     }
 
     public boolean pause(String id) {
-        return change(id, (session, route) -> new RouteRows(session).pause(id, true));
+        return change(id, (session, route) -> new RouteRepository(session).pause(id, true));
     }
 
     /** Lets the next run try a document again; false unless the receipt {@linkplain RouteReceipt#canBeRetried can be retried}. */
     public boolean retry(String receiptId) {
         return asAdministrator(session -> {
             Optional<RouteReceipt> receipt =
-                    new ReceiptRows(session).find(receiptId).filter(RouteReceipt::canBeRetried);
+                    new RouteReceiptRepository(session).find(receiptId).filter(RouteReceipt::canBeRetried);
             receipt.ifPresent(one -> {
                 due.wake(session, one.routeId());
-                new ReceiptRows(session).queue(receiptId);
+                new RouteReceiptRepository(session).queue(receiptId);
             });
             return receipt.isPresent();
         });
@@ -117,7 +117,7 @@ public class ManagingRoutes {
     /** With its receipts and orders; what it has recorded stays. */
     public boolean delete(String id) {
         return change(id, (session, route) -> {
-            new RouteRows(session).delete(id);
+            new RouteRepository(session).delete(id);
             log.record(session, unitOfWork.user(), SecurityEvent.Kind.ROUTE_DELETED, route.name());
         });
     }
@@ -129,7 +129,7 @@ public class ManagingRoutes {
 
     private boolean change(String id, BiConsumer<Session, Route> change) {
         return asAdministrator(session -> {
-            Optional<Route> route = new RouteRows(session).find(id);
+            Optional<Route> route = new RouteRepository(session).find(id);
             route.ifPresent(one -> change.accept(session, one));
             return route.isPresent();
         });
@@ -154,6 +154,6 @@ public class ManagingRoutes {
                 .sortable("state", "state")
                 .sortable("when", "changed_at");
         return asAdministrator(session -> list.keys(session, query))
-                .load(ids -> asAdministrator(session -> new ReceiptRows(session).where(SqlList.inOrder("id", ids))));
+                .load(ids -> asAdministrator(session -> new RouteReceiptRepository(session).where(SqlList.inOrder("id", ids))));
     }
 }

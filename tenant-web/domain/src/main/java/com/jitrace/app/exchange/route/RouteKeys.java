@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -23,15 +23,15 @@ import java.util.Set;
 public class RouteKeys {
     private final ManagingKeys keys;
     private final KeyHolders holders;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
     private final CurrentUser user;
     private final Databases databases;
 
     @Inject
-    RouteKeys(ManagingKeys keys, KeyHolders holders, Grantors grantors, CurrentUser user, Databases databases) {
+    RouteKeys(ManagingKeys keys, KeyHolders holders, GrantorQueries grantorQueries, CurrentUser user, Databases databases) {
         this.keys = keys;
         this.holders = holders;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
         this.user = user;
         this.databases = databases;
     }
@@ -43,7 +43,7 @@ public class RouteKeys {
                 .map(KeyHolders.KeyHolder::who)
                 .filter(one -> one.organisation().equals(organisation))
                 .orElseThrow(() -> new RouteFailure("routes.key-ended"));
-        if (!grantors.holds(route.grantor())) {
+        if (!grantorQueries.holds(route.grantor())) {
             throw new RouteFailure("routes.access-ended");
         }
         if (!key.equals(route.key())) {
@@ -58,7 +58,7 @@ public class RouteKeys {
     }
 
     Grantor grantor() {
-        return grantors.required(user.required());
+        return grantorQueries.required(user.required());
     }
 
     /** The signed-in person's keys that a route of this kind can have. */

@@ -32,7 +32,7 @@ public class RouteReceipts {
     }
 
     public Optional<RouteReceipt> find(Session session, String id) {
-        return new ReceiptRows(session).find(id);
+        return new RouteReceiptRepository(session).find(id);
     }
 
     /** Leaves the document to the next run; the caller has locked the route. */
@@ -48,7 +48,7 @@ public class RouteReceipts {
     /** Some of the route's receipts in this state. */
     public List<RouteReceipt> inState(Route route, DocumentOutcome.State state) {
         return unitOfWork.inOwnDatabase(session ->
-                new ReceiptRows(session).list(Sql.of("route_id = ? AND state = ?", route.id(), state.name()), 0));
+                new RouteReceiptRepository(session).list(Sql.of("route_id = ? AND state = ?", route.id(), state.name()), 0));
     }
 
     /** Some that are open, and some of EPCIS documents that may have gone on since. */
@@ -56,7 +56,7 @@ public class RouteReceipts {
         return unitOfWork.inOwnDatabase(session -> Stream.of(
                         "state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
                 .flatMap(condition ->
-                        new ReceiptRows(session).list(Sql.of("route_id = ? AND " + condition, route.id()), 0).stream())
+                        new RouteReceiptRepository(session).list(Sql.of("route_id = ? AND " + condition, route.id()), 0).stream())
                 .toList());
     }
 
@@ -66,17 +66,17 @@ public class RouteReceipts {
 
     /** Does the work unless the document has its answer; work and receipt are one transaction, which must begin with this call. */
     public RouteReceipt issue(Session session, Route route, RouteDocument document, Supplier<DocumentOutcome> work) {
-        new RouteRows(session).lock(route.id());
-        return new ReceiptRows(session)
+        new RouteRepository(session).lock(route.id());
+        return new RouteReceiptRepository(session)
                 .find(document.id())
                 .filter(earlier -> earlier.answers(document))
                 .orElseGet(() -> replace(session, route, document, work.get()));
     }
 
-    /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRows#lock locked} the route. */
+    /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRepository#lock locked} the route. */
     public RouteReceipt replace(Session session, Route route, RouteDocument document, DocumentOutcome outcome) {
         RouteReceipt receipt = new RouteReceipt(route.id(), document, outcome, unitOfWork.now());
-        new ReceiptRows(session).write(receipt);
+        new RouteReceiptRepository(session).write(receipt);
         boolean rowsLeftOut = outcome.state() == DocumentOutcome.State.RECORDED
                 && outcome.faults().stream().anyMatch(fault -> fault.line() > 0);
         if (outcome.state() == DocumentOutcome.State.FAILED || rowsLeftOut) {

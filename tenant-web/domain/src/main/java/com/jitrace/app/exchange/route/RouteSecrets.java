@@ -68,6 +68,6 @@ public class RouteSecrets {
                 KIND,
                 id,
                 RouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
-        new RouteRows(session).save(id, form.with(form.key(), plain), wrapped, clock.millis());
+        new RouteRepository(session).save(id, form.with(form.key(), plain), wrapped, clock.millis());
     }
 }

@@ -97,7 +97,7 @@ public class SavingRoutes {
         String id = stored.map(Route::id).orElseGet(unitOfWork::newId);
         return unitOfWork.inOwnDatabase(session -> {
             secrets.save(session, id, kind, form.with(key.get(), form.settings()));
-            new RouteRows(session).setGrantor(id, grantor);
+            new RouteRepository(session).setGrantor(id, grantor);
             managing.noteSaved(session, id, form.name());
             return new Saved(id);
         });

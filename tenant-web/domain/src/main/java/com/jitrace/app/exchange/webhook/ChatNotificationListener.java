@@ -42,7 +42,7 @@ class ChatNotificationListener implements NotificationListener {
 
     NewMessage test(String webhook, ChatSettings chat, String key) {
         return message(
-                MessageRows.TEST,
+                WebhookMessageRepository.TEST,
                 key,
                 Texts.in(chat.language()).say("webhook.chat-test"),
                 "/console/connections.xhtml?id=" + webhook);

@@ -34,7 +34,7 @@ class ChatRepository {
 
     void store(String webhook, ChatSettings settings, ChatAccess access) {
         byte[] plain = (access.address() + "\n" + access.signingSecret()).getBytes(StandardCharsets.UTF_8);
-        new WebhookRows(session)
+        new WebhookRepository(session)
                 .set(
                         webhook,
                         "chat_format = ?, chat_language = ?, chat_wrapped_access = ?",
@@ -58,8 +58,8 @@ class ChatRepository {
 
     /** Does nothing for a chat that was deleted meanwhile. */
     void queue(String webhook, NewMessage message, long now) {
-        if (new WebhookRows(session).lock(webhook).isPresent()) {
-            new MessageRows(session, webhook).add(List.of(message), now);
+        if (new WebhookRepository(session).lock(webhook).isPresent()) {
+            new WebhookMessageRepository(session, webhook).add(List.of(message), now);
         }
     }
 }

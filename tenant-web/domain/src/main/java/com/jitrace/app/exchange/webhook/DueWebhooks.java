@@ -44,7 +44,7 @@ class DueWebhooks implements Chore, EventWatcher {
     }
 
     Map<String, Long> times(Session session, OrganisationId organisation) {
-        Map<String, Long> times = new WebhookRows(session).dueTimes();
+        Map<String, Long> times = new WebhookRepository(session).dueTimes();
         if (times.isEmpty()) {
             connected.remove(organisation);
         } else {

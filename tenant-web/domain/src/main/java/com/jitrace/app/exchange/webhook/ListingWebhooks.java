@@ -40,18 +40,18 @@ public class ListingWebhooks {
     public List<Listed> all() {
         return databases.of(
                 team.leader().organisation(),
-                session -> new WebhookRows(session)
+                session -> new WebhookRepository(session)
                         .all().stream().map(webhook -> listed(session, webhook)).toList());
     }
 
     public Optional<Listed> find(String id) {
         return databases.of(
                 team.leader().organisation(),
-                session -> new WebhookRows(session).find(id).map(webhook -> listed(session, webhook)));
+                session -> new WebhookRepository(session).find(id).map(webhook -> listed(session, webhook)));
     }
 
     private static Listed listed(Session session, Webhook webhook) {
-        MessageRows messages = new MessageRows(session, webhook.id());
+        WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
         return new Listed(
                 webhook, messages.count(LoggedMessage.State.PENDING), messages.count(LoggedMessage.State.FAILED));
     }
@@ -61,16 +61,16 @@ public class ListingWebhooks {
 
         return databases.of(
                 team.leader().organisation(),
-                session -> new MessageRows(session, Sql.ascii(id)).log(states(state), offset, MESSAGES_MAX));
+                session -> new WebhookMessageRepository(session, Sql.ascii(id)).log(states(state), offset, MESSAGES_MAX));
     }
 
     public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
         OrganisationId own = team.leader().organisation();
         return databases
-                .of(own, session -> new MessageRows(session, Sql.ascii(id)).numbers(states(state), query))
+                .of(own, session -> new WebhookMessageRepository(session, Sql.ascii(id)).numbers(states(state), query))
                 .load(numbers -> databases.of(
                         own,
-                        session -> new MessageRows(session, Sql.ascii(id)).logged(SqlList.inOrder("number", numbers))));
+                        session -> new WebhookMessageRepository(session, Sql.ascii(id)).logged(SqlList.inOrder("number", numbers))));
     }
 
     private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {

@@ -18,6 +18,6 @@ public record LoggedMessage(
 
     /** A test is not sent again. */
     public boolean isTest() {
-        return type.equals(MessageRows.TEST);
+        return type.equals(WebhookMessageRepository.TEST);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.EventLog;
+import com.jitrace.app.organisation.event.DomainEventRepository;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.outbound.OutboundGuard;
@@ -35,7 +35,7 @@ public class ManagingWebhooks {
     private final WebhookChanges changes;
     private final MessageQueue queue;
     private final OutboundGuard guard;
-    private final EventLog events;
+    private final DomainEventRepository domainEventRepository;
     private final ChatRepository chatRepository;
     private final Clock clock;
 
@@ -44,13 +44,13 @@ public class ManagingWebhooks {
             WebhookChanges changes,
             MessageQueue queue,
             OutboundGuard guard,
-            EventLog events,
+            DomainEventRepository domainEventRepository,
             ChatRepository chatRepository,
             Clock clock) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
-        this.events = events;
+        this.domainEventRepository = domainEventRepository;
         this.chatRepository = chatRepository;
         this.clock = clock;
     }
@@ -62,7 +62,7 @@ public class ManagingWebhooks {
         if (fault.isPresent()) {
             return fault.get();
         }
-        long afterEvent = events.lastNumber(admin.organisation());
+        long afterEvent = domainEventRepository.lastNumber(admin.organisation());
         return changes.add(
                         admin,
                         form,
@@ -131,7 +131,7 @@ public class ManagingWebhooks {
         Grantor grantor = changes.grantor(admin);
         boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
                     WebhookForm form = change.apply(webhook);
-                    new WebhookRows(session)
+                    new WebhookRepository(session)
                             .set(
                                     id,
                                     "label = ?, url = ?, types = ?",
@@ -162,21 +162,21 @@ public class ManagingWebhooks {
         SignedIn admin = changes.administrator();
         Grantor grantor = changes.grantor(admin);
         return changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
-                    new WebhookRows(session).set(id, "state = 'ON'");
+                    new WebhookRepository(session).set(id, "state = 'ON'");
                     return restart(session, grantor, webhook);
                 })
                 .isPresent();
     }
 
     private long restart(Session session, Grantor grantor, Webhook webhook) {
-        new WebhookRows(session)
+        new WebhookRepository(session)
                 .set(webhook.id(), "?, failures = 0, failing_since = 0, paused_until = 0", grantor.assignments());
-        return new MessageRows(session, webhook.id()).requeue(Sql.of("state = 'PENDING'"), clock.millis());
+        return new WebhookMessageRepository(session, webhook.id()).requeue(Sql.of("state = 'PENDING'"), clock.millis());
     }
 
     public boolean switchOff(String id) {
         return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
-                    new WebhookRows(session).set(id, "state = 'OFF'");
+                    new WebhookRepository(session).set(id, "state = 'OFF'");
                     return true;
                 })
                 .isPresent();

@@ -68,25 +68,25 @@ public class MessageQueue {
 
     /** Empty when it was deleted. */
     public Optional<Webhook> find(Session session, String webhook) {
-        return new WebhookRows(session).find(webhook);
+        return new WebhookRepository(session).find(webhook);
     }
 
     /** Queues a message; false, and nothing is stored, when the receiver is switched off or deleted. */
     public boolean add(Session session, String webhook, NewMessage message) {
-        if (new WebhookRows(session)
+        if (new WebhookRepository(session)
                 .lock(webhook)
                 .filter(found -> found.state() == Webhook.State.ON)
                 .isEmpty()) {
             return false;
         }
-        new MessageRows(session, webhook).add(List.of(message), clock.millis());
+        new WebhookMessageRepository(session, webhook).add(List.of(message), clock.millis());
         wakeAfterCommit();
         return true;
     }
 
     /** The number of messages that the receiver has yet to take. */
     public long pending(Session session, String webhook) {
-        return new MessageRows(session, webhook).count(LoggedMessage.State.PENDING);
+        return new WebhookMessageRepository(session, webhook).count(LoggedMessage.State.PENDING);
     }
 
     /** Deletes a receiver with its secrets, messages and log. */

@@ -50,7 +50,7 @@ public class ResendingMessages {
         String key = unitOfWork.newId();
         return webhook.chat()
                 .map(chat -> chats.test(webhook.id(), chat, key))
-                .orElseGet(() -> NewMessage.of(new StoredEvent(0, MessageRows.TEST, key, unitOfWork.now(), "{}")));
+                .orElseGet(() -> NewMessage.of(new StoredEvent(0, WebhookMessageRepository.TEST, key, unitOfWork.now(), "{}")));
     }
 
     /** Returns the number of messages that were queued. */
@@ -70,10 +70,10 @@ public class ResendingMessages {
     private Optional<Long> requeue(String webhook, Sql condition) {
         return unitOfWork.inDatabaseOf(
                 team.leader().organisation(),
-                session -> new WebhookRows(session).lock(webhook).map(found -> {
-                    new WebhookRows(session).set(webhook, "paused_until = 0");
+                session -> new WebhookRepository(session).lock(webhook).map(found -> {
+                    new WebhookRepository(session).set(webhook, "paused_until = 0");
                     queue.wakeAfterCommit();
-                    return new MessageRows(session, webhook).requeue(condition, unitOfWork.now());
+                    return new WebhookMessageRepository(session, webhook).requeue(condition, unitOfWork.now());
                 }));
     }
 }

@@ -28,7 +28,7 @@ class SendingMessages {
     /** More than fit into one message of a chat. */
     private static final int MERGED_MAX = 50;
 
-    private record Call(List<MessageRows.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
+    private record Call(List<WebhookMessageRepository.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
 
     private record Leased(Call call, long until) {}
 
@@ -62,7 +62,7 @@ class SendingMessages {
     boolean sendNext(OrganisationId organisation, String id, Runnable beforeCall) {
         Optional<Leased> next = databases.of(
                 organisation,
-                session -> new WebhookRows(session)
+                session -> new WebhookRepository(session)
                         .lock(id)
                         .filter(webhook -> webhook.isReady(clock.millis()))
                         .flatMap(webhook -> lease(session, webhook)));
@@ -70,7 +70,7 @@ class SendingMessages {
             beforeCall.run();
             Tried tried = post(leased.call());
             databases.of(organisation, session -> {
-                new WebhookRows(session)
+                new WebhookRepository(session)
                         .lock(id)
                         .filter(webhook -> webhook.leaseUntil() == leased.until())
                         .ifPresent(
@@ -83,12 +83,12 @@ class SendingMessages {
 
     /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
     WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewMessage message) {
-        MessageRows.Outgoing outgoing = new MessageRows.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
+        WebhookMessageRepository.Outgoing outgoing = new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
         WebhookAttempt attempt = post(databases.of(organisation, session -> call(session, webhook, List.of(outgoing))))
                 .attempt();
         return databases.of(organisation, session -> {
-            if (new WebhookRows(session).lock(webhook.id()).isPresent()) {
-                MessageRows messages = new MessageRows(session, webhook.id());
+            if (new WebhookRepository(session).lock(webhook.id()).isPresent()) {
+                WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
                 messages.add(List.of(message), attempt.at());
                 messages.tried(
                         outgoing.id(),
@@ -102,21 +102,21 @@ class SendingMessages {
 
     private Optional<Leased> lease(Session session, Webhook webhook) {
         long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
-        List<MessageRows.Outgoing> due = new MessageRows(session, webhook.id())
+        List<WebhookMessageRepository.Outgoing> due = new WebhookMessageRepository(session, webhook.id())
                 .due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        new WebhookRows(session).set(webhook.id(), "lease_until = ?", until);
+        new WebhookRepository(session).set(webhook.id(), "lease_until = ?", until);
         return Optional.of(new Leased(call(session, webhook, due), until));
     }
 
-    private Call call(Session session, Webhook webhook, List<MessageRows.Outgoing> due) {
+    private Call call(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> due) {
         if (webhook.chat().isEmpty()) {
             return new Call(due, secrets.signed(session, webhook, due.getFirst()), Optional.empty());
         }
         ChatAccess chat = chatRepository.access(webhook).orElseThrow();
-        List<String> texts = due.stream().map(MessageRows.Outgoing::body).toList();
+        List<String> texts = due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
         int count = chat.fitting(texts);
         return new Call(
                 due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
@@ -147,10 +147,10 @@ class SendingMessages {
         }
     }
 
-    private void store(Session session, Webhook webhook, List<MessageRows.Outgoing> messages, Tried tried) {
-        WebhookRows rows = new WebhookRows(session);
+    private void store(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
+        WebhookRepository rows = new WebhookRepository(session);
         if (tried.attempt().succeeded()) {
-            messages.forEach(message -> new MessageRows(session, webhook.id())
+            messages.forEach(message -> new WebhookMessageRepository(session, webhook.id())
                     .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
             rows.set(
                     webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
@@ -165,24 +165,24 @@ class SendingMessages {
         }
     }
 
-    private void storeFailure(Session session, Webhook webhook, List<MessageRows.Outgoing> failed, Tried tried) {
+    private void storeFailure(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
         long now = clock.millis();
         int status = tried.status();
         long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
         Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
-        new WebhookRows(session)
+        new WebhookRepository(session)
                 .set(
                         webhook.id(),
                         "lease_until = 0, failures = failures + 1, failing_since = ?, paused_until = ?",
                         since,
                         now + pause.toMillis());
-        MessageRows messages = new MessageRows(session, webhook.id());
+        WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
         if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
             failed.forEach(message -> messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
             switchOff(session, webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
             return;
         }
-        for (MessageRows.Outgoing message : failed) {
+        for (WebhookMessageRepository.Outgoing message : failed) {
             // by the first one's id, so that messages which went as one return as one
             Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
             if (retry.isEmpty()) {
@@ -202,7 +202,7 @@ class SendingMessages {
     }
 
     void switchOff(Session session, Webhook webhook, Webhook.State why) {
-        new WebhookRows(session).set(webhook.id(), "state = ?", why.name());
+        new WebhookRepository(session).set(webhook.id(), "state = ?", why.name());
         publish(session, webhook, WebhookFailed.Kind.SWITCHED_OFF);
     }
 

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -23,15 +23,15 @@ class WebhookChanges {
     private final Team team;
     private final SecurityLog log;
     private final MessageQueue queue;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
-    WebhookChanges(Databases databases, Team team, SecurityLog log, MessageQueue queue, Grantors grantors) {
+    WebhookChanges(Databases databases, Team team, SecurityLog log, MessageQueue queue, GrantorQueries grantorQueries) {
         this.databases = databases;
         this.team = team;
         this.log = log;
         this.queue = queue;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     /** A webhook gives the organisation's data away, so an open browser alone is not enough. */
@@ -42,7 +42,7 @@ class WebhookChanges {
     }
 
     Grantor grantor(SignedIn admin) {
-        return grantors.required(admin);
+        return grantorQueries.required(admin);
     }
 
     /** Empty when the organisation has the most webhooks already. */
@@ -71,7 +71,7 @@ class WebhookChanges {
     <T> Optional<T> apply(SignedIn admin, String id, SecurityEvent.Kind kind, BiFunction<Session, Webhook, T> change) {
         return databases.of(
                 admin.organisation(),
-                session -> new WebhookRows(session).lock(id).map(webhook -> {
+                session -> new WebhookRepository(session).lock(id).map(webhook -> {
                     T result = change.apply(session, webhook);
                     log.record(
                             session,

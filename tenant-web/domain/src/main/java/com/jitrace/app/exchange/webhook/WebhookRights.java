@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Collections;
@@ -10,18 +10,18 @@ import java.util.Collections;
 @ApplicationScoped
 class WebhookRights {
     private final Accounts accounts;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
-    WebhookRights(Accounts accounts, Grantors grantors) {
+    WebhookRights(Accounts accounts, GrantorQueries grantorQueries) {
         this.accounts = accounts;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     boolean hold(Webhook webhook) {
         return accounts.standing(webhook.grantor().accountId())
                         .filter(state -> !Collections.disjoint(state.who().roles(), ManagingWebhooks.ROLES))
                         .isPresent()
-                && grantors.holdsWithValidKey(webhook.grantor());
+                && grantorQueries.holdsWithValidKey(webhook.grantor());
     }
 }

@@ -62,7 +62,7 @@ class WebhookSecrets {
     }
 
     /** The request that sends the message now, with one signature for each valid secret (Standard Webhooks 1.0.0, "Signature scheme"). */
-    OutboundRequest signed(Session session, Webhook webhook, MessageRows.Outgoing message) {
+    OutboundRequest signed(Session session, Webhook webhook, WebhookMessageRepository.Outgoing message) {
         String timestamp = Long.toString(clock.instant().getEpochSecond());
         String content = message.id() + "." + timestamp + "." + message.body();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

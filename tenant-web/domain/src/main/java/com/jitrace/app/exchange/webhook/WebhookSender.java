@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
 import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.event.EventLog;
+import com.jitrace.app.organisation.event.DomainEventRepository;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -29,7 +29,7 @@ class WebhookSender implements BackgroundWork {
 
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Databases databases;
-    private final EventLog log;
+    private final DomainEventRepository domainEventRepository;
     private final WebhookRights rights;
     private final SendingMessages sending;
     private final Clock clock;
@@ -39,14 +39,14 @@ class WebhookSender implements BackgroundWork {
     @Inject
     WebhookSender(
             Databases databases,
-            EventLog log,
+            DomainEventRepository domainEventRepository,
             WebhookRights rights,
             SendingMessages sending,
             Clock clock,
             DueWebhooks due,
             RandomGenerator random) {
         this.databases = databases;
-        this.log = log;
+        this.domainEventRepository = domainEventRepository;
         this.rights = rights;
         this.sending = sending;
         this.clock = clock;
@@ -89,7 +89,7 @@ class WebhookSender implements BackgroundWork {
     /** @param beforeCall runs before the receiver is called, which may take long */
     private void step(OrganisationId organisation, String id, Runnable beforeCall) {
         databases
-                .read(organisation, session -> new WebhookRows(session).find(id))
+                .read(organisation, session -> new WebhookRepository(session).find(id))
                 .ifPresent(webhook -> {
                     if (!rights.hold(webhook)) {
                         ifUnchanged(
@@ -104,15 +104,15 @@ class WebhookSender implements BackgroundWork {
     }
 
     private void collect(OrganisationId organisation, Webhook webhook) {
-        List<StoredEvent> events = log.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
+        List<StoredEvent> events = domainEventRepository.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
         List<NewMessage> messages = events.stream()
                 .filter(event -> webhook.wants(event.type()))
                 .map(NewMessage::of)
                 .toList();
         if (!events.isEmpty()) {
             ifUnchanged(organisation, webhook, session -> {
-                new MessageRows(session, webhook.id()).add(messages, clock.millis());
-                new WebhookRows(session)
+                new WebhookMessageRepository(session, webhook.id()).add(messages, clock.millis());
+                new WebhookRepository(session)
                         .set(webhook.id(), "event_number = ?", events.getLast().number());
             });
         }
@@ -120,7 +120,7 @@ class WebhookSender implements BackgroundWork {
 
     private void ifUnchanged(OrganisationId organisation, Webhook webhook, Consumer<Session> change) {
         databases.of(organisation, session -> {
-            new WebhookRows(session)
+            new WebhookRepository(session)
                     .lock(webhook.id())
                     .filter(webhook::equals)
                     .ifPresent(same -> change.accept(session));

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.extension.PackCursor;
+import com.jitrace.app.extension.PackCursorRepository;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -47,7 +47,7 @@ public class RuleSetNoteTask implements Chore {
                 }
                 notes.leafIndex(version.outboxId()).ifPresent(leafIndex -> {
                     ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
-                    new PackCursor(session).follow(file, leafIndex);
+                    new PackCursorRepository(session).follow(file, leafIndex);
                 });
             });
             return true;

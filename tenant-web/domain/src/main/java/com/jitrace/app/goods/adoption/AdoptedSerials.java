@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.Adoption;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
@@ -27,7 +27,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class AdoptedSerials {
     public static final List<String> EXPORTED_TABLES = Stream.concat(
-                    AdoptionRows.EXPORTED_TABLES.stream(), Stream.of("serial_permit"))
+                    SerialAdoptionRepository.EXPORTED_TABLES.stream(), Stream.of("serial_permit"))
             .toList();
 
     private static final long TREE_BYTES_MAX = 32L << 20;
@@ -63,7 +63,7 @@ public class AdoptedSerials {
      * @param gtin "" for those that stand alone
      */
     public static Optional<Adoption> weakestOf(Session session, String gtin) {
-        return new AdoptionRows(session)
+        return new SerialAdoptionRepository(session)
                         .where(Sql.of(
                                 "state = 'SENT' AND ? ORDER BY guessable DESC LIMIT 1",
                                 gtin.isEmpty() ? Sql.of("NOT with_gtin") : Sql.of("with_gtin AND gtin = ?", gtin)))
@@ -73,18 +73,18 @@ public class AdoptedSerials {
 
     /** The batches that have serials. */
     public static Set<String> batches(Session session) {
-        return new AdoptionRows(session)
+        return new SerialAdoptionRepository(session)
                 .where(Sql.of("state = 'SENT'")).stream().map(Adoption::ref).collect(Collectors.toSet());
     }
 
     /** Those of the products that have serials beside their GTIN. */
     public static List<String> gtins(Session session) {
-        return new AdoptionRows(session).gtins();
+        return new SerialAdoptionRepository(session).gtins();
     }
 
     /** The batches of a product whose serials this partner or the brand has brought. */
     public static List<String> batchesFor(Session session, String party, String product) {
-        return new AdoptionRows(session)
+        return new SerialAdoptionRepository(session)
                 .where(Sql.of("state = 'SENT' AND product_id = ? AND party IN ('', ?)", product, party)).stream()
                         .map(Adoption::ref)
                         .toList();
@@ -102,7 +102,7 @@ public class AdoptedSerials {
                     CommitmentTree tree = trees.get(
                             adoption.anchor(),
                             anchor -> CommitmentTree.read(
-                                    adoption.count(), new AdoptionRows(session).tree(adoption.ref())));
+                                    adoption.count(), new SerialAdoptionRepository(session).tree(adoption.ref())));
                     return new SerialOpening(
                             leaves.serial(item.index()).name(),
                             HexFormat.of().formatHex(leaves.salt(item.index())),

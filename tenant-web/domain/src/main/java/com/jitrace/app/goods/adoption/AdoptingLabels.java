@@ -4,8 +4,8 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
-import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -64,8 +64,8 @@ public class AdoptingLabels {
     public Set<PrintedSerial> taken(Session session, OrganisationId brand, Set<PrintedSerial> marks) {
         return texts.secret(session, brand)
                 .map(secret -> {
-                    Set<PrintedSerial> taken = new HashSet<>(new IndexRows(session).taken(secret, marks));
-                    new IndexRows(session)
+                    Set<PrintedSerial> taken = new HashSet<>(new SerialIndexRepository(session).taken(secret, marks));
+                    new SerialIndexRepository(session)
                             .find(secret, marks)
                             .forEach(one ->
                                     taken.add(new PrintedSerial("", one.serial().text())));
@@ -112,7 +112,7 @@ public class AdoptingLabels {
     /** These items are no longer found by their labels, which can then be adopted again. Returns those that were still found. */
     public BitSet forget(Session session, OrganisationId brand, String ref, BitSet items) {
         BitSet found = new BitSet();
-        new AdoptionRows(session)
+        new SerialAdoptionRepository(session)
                 .find(ref)
                 .filter(one -> one.state() == Adoption.Stage.SENT)
                 .ifPresent(adoption -> {
@@ -121,7 +121,7 @@ public class AdoptingLabels {
                             .mapToObj(item ->
                                     texts.ofItem(session, brand, adoption, item).text())
                             .toList();
-                    IndexRows index = new IndexRows(session);
+                    SerialIndexRepository index = new SerialIndexRepository(session);
                     index.find(secret, labels.stream().map(adoption::serial).toList()).stream()
                             .filter(one -> one.ref().equals(ref))
                             .forEach(one -> found.set(one.index()));

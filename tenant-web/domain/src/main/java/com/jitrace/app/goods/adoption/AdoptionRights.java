@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.goods.serial.SerialSpread;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class AdoptionRights {
                 throw new NotAdopted(0, "serials.random-by-administrator");
             } else if (form.random()
                     && !spread.looksRandom(
-                            new AdoptionRows(session).count(Sql.of("gtin = ? AND NOT guessable", product.gtin())))) {
+                            new SerialAdoptionRepository(session).count(Sql.of("gtin = ? AND NOT guessable", product.gtin())))) {
                 throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, product.name());
             } else if (!partner.isEmpty()) {
                 long left = SerialPermit.of(session, product.gtin())
@@ -56,7 +56,7 @@ class AdoptionRights {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Catalogue catalogue;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Accounts accounts;
 
     @Inject
@@ -64,17 +64,17 @@ class AdoptionRights {
             UnitOfWork unitOfWork,
             Organisations organisations,
             Catalogue catalogue,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Accounts accounts) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.catalogue = catalogue;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.accounts = accounts;
     }
 
     static long usedByPartners(Session session, String gtin) {
-        return new AdoptionRows(session).count(Sql.of("gtin = ? AND party <> ''", gtin));
+        return new SerialAdoptionRepository(session).count(Sql.of("gtin = ? AND party <> ''", gtin));
     }
 
     /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
@@ -95,7 +95,7 @@ class AdoptionRights {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
-        Makers makers = new Makers(unitOfWork.readDatabaseOf(party.tenant(), model::authorisations), unitOfWork.now());
+        Makers makers = new Makers(unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
         return permit.filter(one -> makers.makes(party.id(), product.id()))
                 .flatMap(one -> accounts.byId(one.grantedBy()))
                 .map(granter -> new Right(product, granter, party.id(), random));

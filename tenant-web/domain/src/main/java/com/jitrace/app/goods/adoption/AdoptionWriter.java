@@ -9,9 +9,9 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.IndexEntry;
-import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -102,11 +102,11 @@ class AdoptionWriter {
                     ? new NotAdopted(0, "serials.brand-licence")
                     : new NotAdopted(0, not.code(), not.argument());
         }
-        new AdoptionRows(session).uploaded(ref, count);
+        new SerialAdoptionRepository(session).uploaded(ref, count);
     }
 
     void index(Session session, OrganisationId brand, Adoption adoption, List<IndexEntry> entries) {
-        new IndexRows(session).add(adoption, entries).ifPresent(twice -> {
+        new SerialIndexRepository(session).add(adoption, entries).ifPresent(twice -> {
             int row = texts.ofItem(session, brand, adoption, twice.item()).row();
             throw twice.earlier()
                     .map(item -> new NotAdopted(
@@ -140,13 +140,13 @@ class AdoptionWriter {
                         adoption.productId(),
                         Optional.of(serials.root().hex()))));
         long issue = issuing.send(session, issuer, adoption.ref(), codes);
-        new AdoptionRows(session).sent(adoption.ref(), issue, serials.stored());
+        new SerialAdoptionRepository(session).sent(adoption.ref(), issue, serials.stored());
         return issue;
     }
 
     void giveUp(Session session, CanonicalJson jobParameters) {
         issuing.givenUp(session, jobParameters);
-        new AdoptionRows(session).giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
+        new SerialAdoptionRepository(session).giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */
@@ -155,7 +155,7 @@ class AdoptionWriter {
         Map<PrintedSerial, Integer> rows = new HashMap<>();
         serials.forEach(one ->
                 adoption.serial(one.text()).withoutLot().ifPresent(shorter -> rows.putIfAbsent(shorter, one.row())));
-        new IndexRows(session)
+        new SerialIndexRepository(session)
                 .taken(secret, rows.keySet()).stream()
                         .flatMap(taken -> Stream.ofNullable(rows.get(taken)))
                         .min(Integer::compare)
@@ -172,7 +172,7 @@ class AdoptionWriter {
             AdoptionRights.Right right,
             List<SerialRow> serials) {
         OrganisationId brand = right.brand();
-        AdoptionRows rows = new AdoptionRows(session);
+        SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
         refuseAdoptedWithoutLot(session, secret, adoption, serials);
         rows.add(adoption);
         reserve(session, right, adoption.ref(), adoption.count(), "");

@@ -2,8 +2,8 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
-import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
@@ -54,7 +54,7 @@ class ForgettingAdoptions implements Subscriber, Chore {
         SubmissionRefused refused = event.as(SubmissionRefused.class);
         if (refused.subject().equals("issue")) {
             databases.of(
-                    brand, session -> new AdoptionRows(session).giveUp(Sql.of("outbox_id = ?", refused.submission())));
+                    brand, session -> new SerialAdoptionRepository(session).giveUp(Sql.of("outbox_id = ?", refused.submission())));
         }
         return Result.DONE;
     }
@@ -65,7 +65,7 @@ class ForgettingAdoptions implements Subscriber, Chore {
     }
 
     private static Optional<Adoption> next(Session session) {
-        return new AdoptionRows(session)
+        return new SerialAdoptionRepository(session)
                 .where(Sql.of("state IN ('GIVEN_UP', 'UPLOADING') ORDER BY state, created_at LIMIT 1")).stream()
                         .findFirst();
     }
@@ -83,11 +83,11 @@ class ForgettingAdoptions implements Subscriber, Chore {
     }
 
     private void deleteSome(Session session, OrganisationId brand, Adoption adoption) {
-        AdoptionRows rows = new AdoptionRows(session);
+        SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
         rows.giveUp(Sql.of("ref = ?", adoption.ref()));
         NavigableMap<Integer, List<SerialRow>> blocks = texts.blocks(session, brand, adoption, 0, BLOCKS_PER_RUN_MAX);
         if (!blocks.isEmpty()) {
-            new IndexRows(session)
+            new SerialIndexRepository(session)
                     .delete(
                             adoption.ref(),
                             blocks.values().stream()

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.IndexEntry;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
@@ -68,7 +68,7 @@ class IndexingSerials implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         String ref = run.parameters().text("batch");
         Adoption adoption = databases
-                .read(run.organisation(), session -> new AdoptionRows(session).find(ref))
+                .read(run.organisation(), session -> new SerialAdoptionRepository(session).find(ref))
                 .orElseThrow();
         try {
             if (adoption.state() == Adoption.Stage.INDEXING) {
@@ -95,7 +95,7 @@ class IndexingSerials implements JobHandler {
                 }
             });
             int indexed = databases.read(
-                    run.organisation(), session -> new AdoptionRows(session).indexedParts(adoption.ref()));
+                    run.organisation(), session -> new SerialAdoptionRepository(session).indexedParts(adoption.ref()));
             for (int part = indexed; part < parts.size(); part++) {
                 indexPart(run, adoption, part, parts.read(part));
                 Phase.INDEX.report(run, adoption, (part + 1L) * adoption.count() / parts.size());
@@ -107,7 +107,7 @@ class IndexingSerials implements JobHandler {
         databases.of(run.organisation(), session -> {
             run.passPointOfNoReturn(session);
             writer.index(session, run.organisation(), adoption, entries);
-            new AdoptionRows(session).indexed(adoption.ref(), part + 1);
+            new SerialAdoptionRepository(session).indexed(adoption.ref(), part + 1);
             return true;
         });
     }

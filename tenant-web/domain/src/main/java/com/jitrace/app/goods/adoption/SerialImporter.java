@@ -3,7 +3,7 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.serial.store.IndexRows;
+import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -155,7 +155,7 @@ public class SerialImporter implements Importer {
                 .readDatabaseOf(
                         brand,
                         session -> texts.secret(session, brand)
-                                .map(secret -> new IndexRows(session).taken(secret, serials.keySet()))
+                                .map(secret -> new SerialIndexRepository(session).taken(secret, serials.keySet()))
                                 .orElse(Set.of()))
                 .stream()
                 .flatMap(taken -> Stream.ofNullable(serials.get(taken)))

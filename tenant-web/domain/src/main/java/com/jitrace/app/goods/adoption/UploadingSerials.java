@@ -2,7 +2,7 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.code.Quota;
 import com.jitrace.app.goods.serial.Adoption;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -63,7 +63,7 @@ public class UploadingSerials {
             throws IOException {
         SerialSecret secret = writer.secret(list.right.brand());
         long licensed = unitOfWork.inOwnDatabase(session -> {
-            new AdoptionRows(session).add(adoption);
+            new SerialAdoptionRepository(session).add(adoption);
             return quota.left(session);
         });
         try {
@@ -82,14 +82,14 @@ public class UploadingSerials {
             return writer.alone(
                     list.right.brand(), session -> start(session, adoption.ref(), list.requireAllowed(session)));
         } catch (NotAdopted e) {
-            unitOfWork.inOwnDatabase(session -> new AdoptionRows(session).giveUp(Sql.of("ref = ?", adoption.ref())));
+            unitOfWork.inOwnDatabase(session -> new SerialAdoptionRepository(session).giveUp(Sql.of("ref = ?", adoption.ref())));
             return e.outcome();
         }
     }
 
     private void store(SerialSecret secret, Adoption adoption, SerialList list) {
         unitOfWork.inOwnDatabase(session -> {
-            AdoptionRows rows = new AdoptionRows(session);
+            SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
             if (rows.where(Sql.of("ref = ? AND state = 'UPLOADING'", adoption.ref()))
                     .isEmpty()) {
                 throw new NotAdopted(0, "serials.too-slow");

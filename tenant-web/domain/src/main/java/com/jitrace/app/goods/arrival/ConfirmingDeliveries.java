@@ -5,10 +5,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -34,8 +34,8 @@ public class ConfirmingDeliveries {
      * @param batch only this one, or "" for all
      */
     public Optional<Long> confirm(String party, String batch) {
-        Sql goods = Holdings.onTheWayTo(party, batch);
-        return unitOfWork.inOwnDatabase(session -> new PartnerRows(session)
+        Sql goods = StockQueries.onTheWayTo(party, batch);
+        return unitOfWork.inOwnDatabase(session -> new PartnershipRepository(session)
                 .name(party)
                 .map(name -> {
                     long items = Sql.of("SELECT SUM(items) FROM (?) g", goods).number(session);
@@ -57,7 +57,7 @@ public class ConfirmingDeliveries {
     @Allowed(Role.BRAND_ADMIN)
     public boolean setSilent(String party, boolean silent) {
         return unitOfWork.inOwnDatabase(session -> {
-            PartnerRows partners = new PartnerRows(session);
+            PartnershipRepository partners = new PartnershipRepository(session);
             if (partners.name(party).isEmpty()) {
                 return false;
             }

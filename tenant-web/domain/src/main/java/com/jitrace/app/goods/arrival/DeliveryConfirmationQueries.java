@@ -11,7 +11,7 @@ import org.hibernate.Session;
 /** Finds the deliveries that a brand has confirmed, in the caller's session on its database. */
 @ApplicationScoped
 public class DeliveryConfirmationQueries {
-    private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(Arrivals.CONFIRMATIONS);
+    private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(ArrivalQueries.CONFIRMATIONS);
 
     private final QueryCache cache;
 

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,19 +20,19 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class RecoveringProducts {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Keyring keyring;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final Outbox outbox;
     private final Clock clock;
 
     @Inject
     RecoveringProducts(
-            Databases databases, ReadModel model, Keyring keyring, Documents documents, Outbox outbox, Clock clock) {
+            Databases databases, ReadModelQueries readModelQueries, Keyring keyring, DocumentRepository documentRepository, Outbox outbox, Clock clock) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.keyring = keyring;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -43,7 +43,7 @@ public class RecoveringProducts {
             Optional.ofNullable(session.find(Product.class, id))
                     .or(() -> keyring.derived(session, brand).gtinOf(id).map(gtin -> withoutData(session, id, gtin)))
                     .filter(product -> !product.sheetHash()
-                            .equals(model.product(session, id).orElseThrow().sheetHash()))
+                            .equals(readModelQueries.product(session, id).orElseThrow().sheetHash()))
                     .ifPresent(product -> recordAgain(session, brand, party, product));
             return true;
         });
@@ -60,7 +60,7 @@ public class RecoveringProducts {
         Product product = new Product(id, gtin, clock.millis());
         product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), clock.millis());
         session.persist(product);
-        documents.storeDocument(session, product.sheet().json());
+        documentRepository.storeDocument(session, product.sheet().json());
         return product;
     }
 

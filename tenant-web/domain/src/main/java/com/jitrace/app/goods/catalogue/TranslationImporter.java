@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.translation.BrandPhrase;
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -102,7 +102,7 @@ public class TranslationImporter implements Importer {
         if (!check.isGood()) {
             return new ListOutcome.NotStored(check.faults());
         }
-        BrandPhrases.store(session, draft.phrases());
+        BrandPhraseRepository.store(session, draft.phrases());
         List<Versions.Change> changes = new ArrayList<>();
         draft.sheets()
                 .forEach((gtin, sheet) -> versions.next(session, gtin, sheet).ifPresent(changes::add));
@@ -116,7 +116,7 @@ public class TranslationImporter implements Importer {
     private static Draft draft(Session session, FileCheck check) {
         Draft draft = new Draft(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         List<FieldRow> rows = check.wholeRows();
-        PhraseBook stored = BrandPhrases.read(
+        PhraseBook stored = BrandPhraseRepository.read(
                 session, rows.stream().map(row -> row.text("original")).toList());
         for (FieldRow row : rows) {
             Optional<Language> language = Language.ofTagOrName(row.text("language"));

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.Commitments;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Statement;
@@ -23,7 +23,7 @@ class Versions {
 
     private final Clock clock;
     private final Commitments commitments;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final Outbox outbox;
     private final Keyring keyring;
     private final Databases databases;
@@ -32,7 +32,7 @@ class Versions {
     Versions(
             Clock clock,
             Commitments commitments,
-            Documents documents,
+            DocumentRepository documentRepository,
             Outbox outbox,
             Keyring keyring,
             Databases databases) {
@@ -40,7 +40,7 @@ class Versions {
         this.keyring = keyring;
         this.clock = clock;
         this.commitments = commitments;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.outbox = outbox;
     }
 
@@ -65,7 +65,7 @@ class Versions {
             return added;
         });
         product.describe(sheet, clock.millis());
-        documents.storeDocument(session, sheet.json());
+        documentRepository.storeDocument(session, sheet.json());
         return Optional.of(new Change(product, statement(session, product, gtin, known.isEmpty())));
     }
 

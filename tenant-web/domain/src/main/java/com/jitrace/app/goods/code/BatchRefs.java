@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.random.RandomGenerator;
@@ -10,14 +10,14 @@ import java.util.random.RandomGenerator;
 /** Chooses the references of new batches of codes. */
 @ApplicationScoped
 public class BatchRefs {
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final CurrentUser user;
     private final ChainAvailability chainAvailability;
     private final RandomGenerator random;
 
     @Inject
-    BatchRefs(BatchOwners batchOwners, CurrentUser user, ChainAvailability chainAvailability, RandomGenerator random) {
-        this.batchOwners = batchOwners;
+    BatchRefs(BatchOwnerRepository batchOwnerRepository, CurrentUser user, ChainAvailability chainAvailability, RandomGenerator random) {
+        this.batchOwnerRepository = batchOwnerRepository;
         this.user = user;
         this.chainAvailability = chainAvailability;
         this.random = random;
@@ -32,7 +32,7 @@ public class BatchRefs {
             chainAvailability.mustBeOpen();
         }
         String ref = newRef();
-        while (batchOwners.owner(ref).isPresent()) {
+        while (batchOwnerRepository.owner(ref).isPresent()) {
             ref = newRef();
         }
         return ref;

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Details;
@@ -42,15 +42,15 @@ public class CancellingCodes {
     public record NotCancelled(String code, String argument) implements Cancellation {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
     private final CurrentUser user;
     private final Clock clock;
 
     @Inject
-    CancellingCodes(Databases databases, ReadModel model, Outbox outbox, CurrentUser user, Clock clock) {
+    CancellingCodes(Databases databases, ReadModelQueries readModelQueries, Outbox outbox, CurrentUser user, Clock clock) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
         this.user = user;
         this.clock = clock;
@@ -60,7 +60,7 @@ public class CancellingCodes {
     public Cancellation cancel(String ref, int first, int last) {
         SignedIn who = user.required();
         return databases.of(who.organisation(), session -> {
-            Optional<CertifiedBatch> batch = model.batch(session, ref);
+            Optional<CertifiedBatch> batch = readModelQueries.batch(session, ref);
             if (batch.isEmpty()) {
                 return new NotCancelled("capture.unknown-batch", "");
             }
@@ -70,7 +70,7 @@ public class CancellingCodes {
             if (last - first + 1 > CODES_MAX) {
                 return new NotCancelled("cancel.too-many", String.format("%,d", CODES_MAX));
             }
-            boolean untouched = model.runs(session, ref, first, last).stream()
+            boolean untouched = readModelQueries.runs(session, ref, first, last).stream()
                     .allMatch(run -> run.state().status().equals(ItemState.ISSUED));
             return untouched
                     ? send(session, who, batch.get(), Ranges.of(first, last))

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,16 +40,16 @@ public class CodeLookup {
     }
 
     private final KnownBatches batches;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     private final CommitmentTreeCache trees;
     private final SerialIndex serials;
 
     @Inject
-    CodeLookup(KnownBatches batches, BatchOwners batchOwners, CommitmentTreeCache trees, SerialIndex serials) {
+    CodeLookup(KnownBatches batches, BatchOwnerRepository batchOwnerRepository, CommitmentTreeCache trees, SerialIndex serials) {
         this.serials = serials;
         this.batches = batches;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
 
         this.trees = trees;
     }
@@ -157,7 +157,7 @@ public class CodeLookup {
 
     /** The brand whose batch a code names; empty when the chain has no such batch of a brand on this platform. */
     public Optional<OrganisationId> issuer(Code code) {
-        return batchOwners.owner(code.ref());
+        return batchOwnerRepository.owner(code.ref());
     }
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
@@ -191,7 +191,7 @@ public class CodeLookup {
     }
 
     private Optional<KnownBatches.Batch> batch(String ref) {
-        return batchOwners.owner(ref).flatMap(brand -> batches.of(brand, ref));
+        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.of(brand, ref));
     }
 
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */

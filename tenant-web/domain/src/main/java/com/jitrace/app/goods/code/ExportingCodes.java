@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Locale;
@@ -44,15 +44,15 @@ public class ExportingCodes implements Decidable {
     public record NotAsked(String code, String argument) implements Asking {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final TwoPersons twoPersons;
     private final Jobs jobs;
     private final CurrentUser user;
 
     @Inject
-    ExportingCodes(Databases databases, ReadModel model, TwoPersons twoPersons, Jobs jobs, CurrentUser user) {
+    ExportingCodes(Databases databases, ReadModelQueries readModelQueries, TwoPersons twoPersons, Jobs jobs, CurrentUser user) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.twoPersons = twoPersons;
         this.jobs = jobs;
         this.user = user;
@@ -75,7 +75,7 @@ public class ExportingCodes implements Decidable {
                 : CodeExport.Format.valueOf(format.toUpperCase(Locale.ROOT));
         return databases.of(who.organisation(), session -> {
             CodeBatch batch = session.find(CodeBatch.class, ref);
-            if (batch == null || model.batch(session, ref).isEmpty()) {
+            if (batch == null || readModelQueries.batch(session, ref).isEmpty()) {
                 return new NotAsked("capture.unknown-batch", "");
             }
             if (first < 0 || last < first || last >= batch.count()) {
@@ -97,7 +97,7 @@ public class ExportingCodes implements Decidable {
     public Asking askForAll(String ref, String format) {
         int last = databases.of(
                 user.required().organisation(),
-                session -> model.batch(session, ref)
+                session -> readModelQueries.batch(session, ref)
                         .map(batch -> batch.count() - 1)
                         .orElse(0));
         return ask(ref, format, 0, last);
@@ -117,7 +117,7 @@ public class ExportingCodes implements Decidable {
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
         CodeExport export = CodeExport.read(request.content());
         if (export.secret()) {
-            HiddenCodeRanges.add(session, export.ref(), export.first(), export.last());
+            HiddenCodeRangeRepository.add(session, export.ref(), export.first(), export.last());
         }
         Job job = jobs.start(
                 session,

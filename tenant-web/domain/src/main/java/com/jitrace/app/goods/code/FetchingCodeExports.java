@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
@@ -65,12 +65,12 @@ public class FetchingCodeExports {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final Jobs jobs;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
     private final RandomGenerator random;
 
     @Inject
-    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, Grantors grantors, RandomGenerator random) {
-        this.grantors = grantors;
+    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, GrantorQueries grantorQueries, RandomGenerator random) {
+        this.grantorQueries = grantorQueries;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.jobs = jobs;
@@ -90,7 +90,7 @@ public class FetchingCodeExports {
             return new NoExport();
         }
         SignedIn who = unitOfWork.user();
-        Grantor maker = grantors.ofLink(who);
+        Grantor maker = grantorQueries.ofLink(who);
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
@@ -114,7 +114,7 @@ public class FetchingCodeExports {
         String hash = hash(token);
         Optional<String> job = unitOfWork
                 .inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(CodeLink.class, hash)))
-                .filter(link -> grantors.holdsLink(link.maker(), LINK_MAKERS))
+                .filter(link -> grantorQueries.holdsLink(link.maker(), LINK_MAKERS))
                 .map(CodeLink::jobId);
         Optional<Jobs.Readable> file = job.flatMap(this::fileOf);
         return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), session -> {

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.outbox.CertifiedDecisions;
+import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -114,7 +114,7 @@ public class IssuingCodes implements JobHandler {
      * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
      * gave it a random key.
      */
-    public boolean recover(OrganisationId brand, CertifiedDecisions.Certified certified, Issue issue) {
+    public boolean recover(OrganisationId brand, CertifiedDecisionQueries.Certified certified, Issue issue) {
         Optional<CodeBatch> found = databases.of(
                 brand,
                 session -> Optional.ofNullable(session.find(CodeBatch.class, issue.batch()))
@@ -128,11 +128,11 @@ public class IssuingCodes implements JobHandler {
         CommitmentTree tree = new Unissued(batch, key).tree();
         return tree.root().hex().equals(issue.root())
                 && databases.of(brand, session -> {
-                    session.merge(batch).sent(tree, new CertifiedDecisions(session).add(certified, issue));
+                    session.merge(batch).sent(tree, new CertifiedDecisionQueries(session).add(certified, issue));
                     session.persist(new CodeTree(issue.batch(), tree));
                     session.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register
-                    HiddenCodeRanges.add(session, issue.batch(), 0, issue.count() - 1);
+                    HiddenCodeRangeRepository.add(session, issue.batch(), 0, issue.count() - 1);
                     return true;
                 });
     }

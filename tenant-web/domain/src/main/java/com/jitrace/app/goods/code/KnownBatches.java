@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.serial.store.AdoptionRows;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -125,7 +125,7 @@ class KnownBatches {
                                     brand,
                                     row,
                                     keyring.unwrapBatchKey(session, brand, ref, row.wrappedKey()),
-                                    new AdoptionRows(session)
+                                    new SerialAdoptionRepository(session)
                                             .find(ref)
                                             .filter(one -> one.state() == Adoption.Stage.SENT));
                             // an order that is not sent may still be rolled back

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,12 +20,12 @@ import org.hibernate.Session;
 public class Quota {
     private static final List<CodeBatch.State> LIVE = List.of(CodeBatch.State.ORDERED, CodeBatch.State.SENT);
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    Quota(ReadModel model, Clock clock) {
-        this.model = model;
+    Quota(ReadModelQueries readModelQueries, Clock clock) {
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -53,7 +53,7 @@ public class Quota {
 
     private List<CertifiedLicence> inForce(Session session) {
         long now = clock.millis();
-        return model.licences(session).stream()
+        return readModelQueries.licences(session).stream()
                 .filter(licence -> licence.until() > now)
                 .toList();
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -21,14 +21,14 @@ import org.hibernate.Session;
 public class QuotaReservation {
     private final Catalogue catalogue;
     private final Quota quota;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final StartingIssues issues;
 
     @Inject
-    QuotaReservation(Catalogue catalogue, Quota quota, ReadModel model, StartingIssues issues) {
+    QuotaReservation(Catalogue catalogue, Quota quota, ReadModelQueries readModelQueries, StartingIssues issues) {
         this.catalogue = catalogue;
         this.quota = quota;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.issues = issues;
     }
 
@@ -77,7 +77,7 @@ public class QuotaReservation {
             return new OrderingCodes.NotOrdered(
                     "product.is-withdrawn", product.get().name());
         }
-        if (model.product(session, productId).isEmpty()) {
+        if (readModelQueries.product(session, productId).isEmpty()) {
             return new OrderingCodes.NotOrdered(
                     "order.product-waiting", product.get().name());
         }

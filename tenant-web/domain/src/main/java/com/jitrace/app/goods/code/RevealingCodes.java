@@ -5,7 +5,7 @@ import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
-import com.jitrace.app.sync.projection.BatchOwners;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -149,24 +149,24 @@ public class RevealingCodes {
 
     private final UnitOfWork unitOfWork;
     private final KnownBatches batches;
-    private final BatchOwners owners;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SecurityLog log;
 
     @Inject
     RevealingCodes(
             UnitOfWork unitOfWork,
             KnownBatches batches,
-            BatchOwners owners,
+            BatchOwnerRepository batchOwnerRepository,
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.batches = batches;
-        this.owners = owners;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.log = log;
     }
 
@@ -176,7 +176,7 @@ public class RevealingCodes {
     }
 
     private Optional<KnownBatches.Batch> batch(String ref) {
-        return owners.owner(ref).flatMap(brand -> batches.of(brand, ref));
+        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.of(brand, ref));
     }
 
     /**
@@ -255,7 +255,7 @@ public class RevealingCodes {
     private boolean allows(Session session, String party, CodePurpose purpose, IssuedBatch batch) {
         return switch (purpose) {
             case EVENTS ->
-                new PartnerRows(session).codeReaders().contains(party)
+                new PartnershipRepository(session).codeReaders().contains(party)
                         && isAuthorised(session, party, HANDLING_ACTS, batch);
             case DRAWN_LIST -> isAuthorised(session, party, Set.of("commission"), batch);
             case UNIT_CONTENTS -> true;
@@ -271,7 +271,7 @@ public class RevealingCodes {
     }
 
     private boolean isAuthorised(Session session, String party, Set<String> anyOfActs, IssuedBatch batch) {
-        return model.authorisationsOf(session, party).stream()
+        return readModelQueries.authorisationsOf(session, party).stream()
                 .filter(auth -> auth.covers(batch.productId()))
                 .anyMatch(auth -> anyOfActs.stream().anyMatch(act -> auth.allows(act, unitOfWork.now())));
     }

@@ -4,12 +4,12 @@ import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.packfile.Fact;
@@ -32,17 +32,17 @@ class ContextFacts {
     record Described(Product product, ProductData sheet) {}
 
     private final Catalogue catalogue;
-    private final Lots lots;
-    private final ReadModel model;
+    private final LotRepository lotRepository;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final FileFacts fileFacts;
 
     @Inject
-    ContextFacts(Catalogue catalogue, Lots lots, ReadModel model, QueryCache cache, FileFacts fileFacts) {
+    ContextFacts(Catalogue catalogue, LotRepository lotRepository, ReadModelQueries readModelQueries, QueryCache cache, FileFacts fileFacts) {
         this.fileFacts = fileFacts;
         this.catalogue = catalogue;
-        this.lots = lots;
-        this.model = model;
+        this.lotRepository = lotRepository;
+        this.readModelQueries = readModelQueries;
         this.cache = cache;
     }
 
@@ -74,11 +74,11 @@ class ContextFacts {
     }
 
     Optional<ProductionLot> lot(Session session, String productId, String label) {
-        return cache.get(session, LOT, List.of(productId, label), () -> lots.find(session, productId, label));
+        return cache.get(session, LOT, List.of(productId, label), () -> lotRepository.find(session, productId, label));
     }
 
     Set<String> markets(Session session, String party, long at) {
-        return model.authorisationsOf(session, party).stream()
+        return readModelQueries.authorisationsOf(session, party).stream()
                 .filter(authorisation -> authorisation.lasts(at))
                 .flatMap(authorisation -> authorisation.regions().stream())
                 .filter(region -> !region.equals("*"))
@@ -91,6 +91,6 @@ class ContextFacts {
     }
 
     List<RecallFlag> recalls(Session session) {
-        return cache.get(session, RECALLS, List.of(), () -> List.copyOf(model.recallsInForce(session)));
+        return cache.get(session, RECALLS, List.of(), () -> List.copyOf(readModelQueries.recallsInForce(session)));
     }
 }

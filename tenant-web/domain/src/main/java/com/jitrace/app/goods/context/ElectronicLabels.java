@@ -8,10 +8,10 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.PastSheet;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.context.LabelAddress.Selector;
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.release.ReleasedItems;
+import com.jitrace.app.sync.release.ReleasedItemQueries;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.PackTexts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,7 +67,7 @@ public class ElectronicLabels {
     private final ItemContexts contexts;
     private final ContextFacts facts;
     private final PackCalls calls;
-    private final BrandPhrases phrases;
+    private final BrandPhraseRepository brandPhraseRepository;
     private final Clock clock;
 
     @Inject
@@ -77,14 +77,14 @@ public class ElectronicLabels {
             ItemContexts contexts,
             ContextFacts facts,
             PackCalls calls,
-            BrandPhrases phrases,
+            BrandPhraseRepository brandPhraseRepository,
             Clock clock) {
         this.databases = databases;
         this.catalogue = catalogue;
         this.contexts = contexts;
         this.facts = facts;
         this.calls = calls;
-        this.phrases = phrases;
+        this.brandPhraseRepository = brandPhraseRepository;
         this.clock = clock;
     }
 
@@ -125,7 +125,7 @@ public class ElectronicLabels {
         }
         // nothing says which recipe a lot has until its first item is released
         return facts.lot(session, product.id(), asked.value())
-                .flatMap(lot -> ReleasedItems.firstOfLot(session, lot.id()))
+                .flatMap(lot -> ReleasedItemQueries.firstOfLot(session, lot.id()))
                 .flatMap(time -> PastSheet.at(session, product.id(), time));
     }
 
@@ -134,7 +134,7 @@ public class ElectronicLabels {
                 brand,
                 session -> contexts.ofProduct(session, product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<ShownSection>>> answers = items.stream()
-                .map(item -> calls.electronicLabel(item.translatedBy(values -> phrases.of(brand, values)), wanted))
+                .map(item -> calls.electronicLabel(item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
                 .toList();
         List<Optional<String>> vintages =
                 items.stream().map(calls::labelVintage).toList();

@@ -19,7 +19,7 @@ import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.app.sync.readmodel.SharedJourneys.SharedJourney;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.PhraseBook;
 import com.jitrace.spi.Circumstances;
 import com.jitrace.spi.ItemContext;
@@ -370,7 +370,7 @@ public class ItemContexts {
 
         private boolean concerns(RecallFlag recall, Run run) {
             return recall.target().scope().equals("unit")
-                    ? new Units(session)
+                    ? new UnitRepository(session)
                             .around(run.state().unit()).stream()
                                     .anyMatch(unit ->
                                             unit.id().equals(recall.target().target()))

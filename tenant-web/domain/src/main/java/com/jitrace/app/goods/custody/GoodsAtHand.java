@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.custody;
 
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,10 +11,10 @@ import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.TransitTime;
 import com.jitrace.app.sync.readmodel.UnitEvent;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -72,15 +72,15 @@ public class GoodsAtHand {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final ReadModel model;
-    private final UnitLabels labels;
+    private final ReadModelQueries readModelQueries;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    GoodsAtHand(UnitOfWork unitOfWork, Organisations organisations, ReadModel model, UnitLabels labels) {
+    GoodsAtHand(UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, UnitLabelRepository unitLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.model = model;
-        this.labels = labels;
+        this.readModelQueries = readModelQueries;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** Goods that this organisation holds, sorted by place. */
@@ -88,7 +88,7 @@ public class GoodsAtHand {
     public List<Lot> stock(int offset) {
         List<String> own = parties();
         return unitOfWork.inOwnDatabase(
-                session -> model.held(session, own, ReadModel.Side.IN_STOCK, offset, ROWS_MAX).stream()
+                session -> readModelQueries.held(session, own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
@@ -101,7 +101,7 @@ public class GoodsAtHand {
     public List<Lot> incoming(int offset) {
         List<String> own = parties();
         return unitOfWork.inOwnDatabase(
-                session -> model.held(session, own, ReadModel.Side.INCOMING, offset, ROWS_MAX).stream()
+                session -> readModelQueries.held(session, own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX).stream()
                         .map(row -> lot(session, row))
                         .toList());
     }
@@ -111,13 +111,13 @@ public class GoodsAtHand {
     public List<UnderWay> underWay(int offset) {
         List<String> own = parties();
         return unitOfWork.inOwnDatabase(
-                session -> model.held(session, own, ReadModel.Side.SENT, offset, ROWS_MAX).stream()
+                session -> readModelQueries.held(session, own, ReadModelQueries.Side.SENT, offset, ROWS_MAX).stream()
                         .map(row -> underWay(session, row))
                         .toList());
     }
 
     private UnderWay underWay(Session session, ItemRun row) {
-        long since = model.journey(session, row.ref(), row.run().first()).stream()
+        long since = readModelQueries.journey(session, row.ref(), row.run().first()).stream()
                 .filter(event -> event.act().equals("ship"))
                 .mapToLong(event -> event.blockTime())
                 .max()
@@ -137,20 +137,20 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public Optional<UnitView> unit(String named) {
         HashSet<String> own = new HashSet<>(parties());
-        return unitOfWork.inOwnDatabase(session -> labels.unit(session, named)
-                .flatMap(id -> new Units(session).find(id))
-                .filter(unit -> UnitLabels.concerns(session, unit, own))
+        return unitOfWork.inOwnDatabase(session -> unitLabelRepository.unit(session, named)
+                .flatMap(id -> new UnitRepository(session).find(id))
+                .filter(unit -> UnitLabelRepository.concerns(session, unit, own))
                 .map(unit -> new UnitView(
                         unit,
-                        labels.sscc(session, unit.id()).orElse(""),
-                        new Units(session)
+                        unitLabelRepository.sscc(session, unit.id()).orElse(""),
+                        new UnitRepository(session)
                                 .contents(unit.id()).stream()
                                         .map(row -> lot(session, row))
                                         .toList(),
-                        new Units(session)
+                        new UnitRepository(session)
                                 .inside(unit.id()).stream().map(PackedUnit::id).toList(),
-                        new Units(session).journey(unit.id()),
-                        new Units(session).regions(unit.id()))));
+                        new UnitRepository(session).journey(unit.id()),
+                        new UnitRepository(session).regions(unit.id()))));
     }
 
     private Lot lot(Session session, ItemRun row) {
@@ -162,7 +162,7 @@ public class GoodsAtHand {
                 state.status(),
                 state.place(),
                 state.unit(),
-                state.unit().isEmpty() ? "" : labels.sscc(session, state.unit()).orElse(""));
+                state.unit().isEmpty() ? "" : unitLabelRepository.sscc(session, state.unit()).orElse(""));
     }
 
     private OrganisationId self() {

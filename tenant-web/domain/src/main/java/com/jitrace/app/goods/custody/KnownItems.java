@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -18,17 +18,17 @@ import java.util.Optional;
 public class KnownItems {
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
 
     @Inject
     private RecalledGoods recalled;
 
     @Inject
-    KnownItems(Databases databases, CodeLookup codeLookup, ReadModel model, CurrentUser user) {
+    KnownItems(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, CurrentUser user) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.user = user;
     }
 
@@ -59,11 +59,11 @@ public class KnownItems {
                 .filter(batch -> index >= 0 && index < batch.batchCount())
                 .flatMap(batch -> databases
                         .of(self, session -> {
-                            ItemState state = model.state(session, batch.ref(), index);
+                            ItemState state = readModelQueries.state(session, batch.ref(), index);
                             return state.status().isEmpty()
                                     ? Optional.<KnownItem>empty()
                                     : Optional.of(
-                                            new KnownItem(state, model.journey(session, batch.ref(), index), false));
+                                            new KnownItem(state, readModelQueries.journey(session, batch.ref(), index), false));
                         })
                         .map(known ->
                                 new KnownItem(known.state(), known.journey(), recalled.isRecalled(batch, index))));

@@ -14,14 +14,14 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRows;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -69,21 +69,21 @@ public class RecalledGoods {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
-    private final ReadModel model;
-    private final Documents documents;
+    private final ReadModelQueries readModelQueries;
+    private final DocumentRepository documentRepository;
 
     @Inject
     RecalledGoods(
             UnitOfWork unitOfWork,
             Organisations organisations,
             VisibleCodes visibleCodes,
-            ReadModel model,
-            Documents documents) {
+            ReadModelQueries readModelQueries,
+            DocumentRepository documentRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
-        this.model = model;
-        this.documents = documents;
+        this.readModelQueries = readModelQueries;
+        this.documentRepository = documentRepository;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
@@ -113,7 +113,7 @@ public class RecalledGoods {
 
     private boolean hasRecalls(OrganisationId brand) {
         return unitOfWork.readDatabaseOf(
-                brand, session -> !model.recallsInForce(session).isEmpty());
+                brand, session -> !readModelQueries.recallsInForce(session).isEmpty());
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */
@@ -146,7 +146,7 @@ public class RecalledGoods {
     }
 
     private static List<BatchItems> hulls(Session session, String party) {
-        return new RunRows(session)
+        return new RunRepository(session)
                 .bounds(Sql.of(
                         "r.addressee = '' AND r.custodian = ? OR r.addressee > '' AND (r.custodian = ? OR r.addressee = ?)",
                         party,
@@ -165,7 +165,7 @@ public class RecalledGoods {
                 ? List.of()
                 : unitOfWork.readDatabaseOf(brand, session -> {
                     List<Flagged> all = new ArrayList<>();
-                    for (RecallFlag flag : model.recallsInForce(session)) {
+                    for (RecallFlag flag : readModelQueries.recallsInForce(session)) {
                         Words words = words(session, flag);
                         for (Hull hull : hulls) {
                             spans(session, flag.target(), hull.batch()).stream()
@@ -197,7 +197,7 @@ public class RecalledGoods {
     }
 
     private Words words(Session session, RecallFlag flag) {
-        return documents
+        return documentRepository
                 .document(session, flag.doc())
                 .map(notice -> new Words(unended(notice.text("reason")), notice.text("remedy")))
                 .orElseGet(() -> new Words(flag.reason(), ""));
@@ -217,8 +217,8 @@ public class RecalledGoods {
                 target.target().equals(batch.ref())
                         ? List.of(new Run.Span(target.first(), Math.min(target.last(), whole.last())))
                         : List.of();
-            case "lot" -> spans(model.madeIn(session, target.target()), batch);
-            default -> spans(new Units(session).contents(target.target()), batch);
+            case "lot" -> spans(readModelQueries.madeIn(session, target.target()), batch);
+            default -> spans(new UnitRepository(session).contents(target.target()), batch);
         };
     }
 
@@ -234,7 +234,7 @@ public class RecalledGoods {
         for (Flagged flag : flagged) {
             String ref = flag.hull().batch().ref();
             for (Run run :
-                    model.runs(session, ref, flag.span().first(), flag.span().last())) {
+                    readModelQueries.runs(session, ref, flag.span().first(), flag.span().last())) {
                 ItemState state = run.state();
                 if (state.custodian().equals(party) || state.addressee().equals(party)) {
                     Run.Span both = run.span().and(flag.span()).orElseThrow();

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -20,14 +20,14 @@ import org.hibernate.Session;
 class CopyingReports implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Events events;
 
     @Inject
-    CopyingReports(Databases databases, Organisations organisations, ReadModel model, Events events) {
+    CopyingReports(Databases databases, Organisations organisations, ReadModelQueries readModelQueries, Events events) {
         this.databases = databases;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.events = events;
     }
 
@@ -45,7 +45,7 @@ class CopyingReports implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         String id = event.as(DeliveryReportChanged.class).report();
         DeliveryReport report = databases
-                .of(organisation, session -> new DeliveryReports(session).find(id))
+                .of(organisation, session -> new DeliveryReportRepository(session).find(id))
                 .orElseThrow();
         // a party without an organisation on this platform can read only the chain
         Optional<Party> partner = organisations.partyById(report.partner());
@@ -57,7 +57,7 @@ class CopyingReports implements Subscriber {
 
     /** Stores the report in the other side's database; call it in a transaction there. */
     private boolean take(Session session, DeliveryReport report) {
-        Optional<DeliveryReport> known = new DeliveryReports(session).find(report.id());
+        Optional<DeliveryReport> known = new DeliveryReportRepository(session).find(report.id());
         if (known.isPresent()) {
             known.get().learn(report);
             return true;
@@ -65,7 +65,7 @@ class CopyingReports implements Subscriber {
         DeliveryReport.Subject subject = report.subject();
         Pieces.Stretch pieces = subject.pieces();
         boolean sent = !report.isByUs()
-                && !model.handled(session, pieces.ref(), pieces.span(), Set.of(subject.sender()))
+                && !readModelQueries.handled(session, pieces.ref(), pieces.span(), Set.of(subject.sender()))
                         .isEmpty();
         if (sent) {
             DeliveryReport copy = report.forSender();

@@ -21,7 +21,7 @@ final class DamagedPieces {
                         .map(range -> new Pieces.Stretch(items.batch(), new Run.Span(range.first(), range.last())))
                         .toList()))
                 .reduce(Pieces.NONE, Pieces::or);
-        return new DeliveryReports(session)
+        return new DeliveryReportRepository(session)
                 .reported(DeliveryReport.Kind.DAMAGED, wanted).stretches().stream()
                         .map(some -> BlockedGoods.of(
                                 BlockReason.DAMAGED,

@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -20,22 +20,22 @@ import org.hibernate.Session;
 /** Determines where reported pieces are according to the record, and what a user can decide about them; in the caller's transaction. */
 @ApplicationScoped
 class FollowingReports {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final Clock clock;
 
     @Inject
-    FollowingReports(ReadModel model, UnitLabels labels, Clock clock) {
-        this.labels = labels;
+    FollowingReports(ReadModelQueries readModelQueries, UnitLabelRepository unitLabelRepository, Clock clock) {
+        this.unitLabelRepository = unitLabelRepository;
         this.clock = clock;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Closes the reports whose pieces are all settled; returns them. */
     List<DeliveryReport> endWhatEnded(Session session, long now) {
         List<DeliveryReport> ended = new ArrayList<>();
-        for (DeliveryReport report : new DeliveryReports(session).open()) {
+        for (DeliveryReport report : new DeliveryReportRepository(session).open()) {
             List<DeliveryState> states = runs(session, report).stream()
                     .map(run -> DeliveryState.of(report.subject(), run.state()))
                     .toList();
@@ -56,7 +56,7 @@ class FollowingReports {
         Pieces.Stretch pieces = report.subject().pieces();
         int first = pieces.span().first();
         int last = pieces.span().last();
-        return Run.within(model.runs(session, pieces.ref(), first, last), first, last);
+        return Run.within(readModelQueries.runs(session, pieces.ref(), first, last), first, last);
     }
 
     /** Neighbouring pieces in the same state and unit. */
@@ -108,10 +108,10 @@ class FollowingReports {
     }
 
     private String outermost(Session session, String unit) {
-        List<PackedUnit> around = new Units(session).around(unit);
+        List<PackedUnit> around = new UnitRepository(session).around(unit);
         return around.isEmpty()
                 ? ""
-                : labels.sscc(session, around.getLast().id())
+                : unitLabelRepository.sscc(session, around.getLast().id())
                         .orElse(around.getLast().id());
     }
 
@@ -125,7 +125,7 @@ class FollowingReports {
             return Set.of();
         }
         Set<DeliveryDecision> all = DeliveryDecision.of(report.subject(), state, report.isByUs(), report.isAskedBack());
-        boolean own = model.batch(session, report.subject().pieces().ref()).isPresent();
+        boolean own = readModelQueries.batch(session, report.subject().pieces().ref()).isPresent();
         if (own && !report.isByUs() && state == DeliveryState.ON_THE_WAY && hasEnded(session, report.partner())) {
             // goods that a former partner did not give back: it can record nothing any more
             all.add(DeliveryDecision.WRITE_OFF);
@@ -138,7 +138,7 @@ class FollowingReports {
     }
 
     private boolean hasEnded(Session session, String partner) {
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .noneMatch(auth -> auth.toParty().equals(partner) && auth.lasts(clock.millis()));
     }
 
@@ -146,7 +146,7 @@ class FollowingReports {
         String self =
                 report.isByUs() ? report.subject().sender() : report.subject().receiver();
         String act = DeliveryDecision.writeOffAct(report.subject()).written();
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .anyMatch(auth -> auth.toParty().equals(self)
                         && !auth.revoked()
                         && auth.acts().contains(act));

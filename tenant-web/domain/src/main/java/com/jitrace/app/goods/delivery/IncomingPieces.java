@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ import org.hibernate.Session;
 class IncomingPieces {
     private final Databases databases;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final NotingAttempts attempts;
     private final CountingDespatches counting;
 
@@ -32,12 +32,12 @@ class IncomingPieces {
     IncomingPieces(
             Databases databases,
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             NotingAttempts attempts,
             CountingDespatches counting) {
         this.databases = databases;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.attempts = attempts;
         this.counting = counting;
     }
@@ -72,13 +72,13 @@ class IncomingPieces {
         List<String> own = organisations.partyIds(self);
         return databases.of(
                 self,
-                session -> model.held(session, own, ReadModel.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
+                session -> readModelQueries.held(session, own, ReadModelQueries.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
                         .map(row -> coming(session, row))
                         .toList());
     }
 
     private static Arrival.Coming coming(Session session, ItemRun row) {
-        List<PackedUnit> around = new Units(session).around(row.run().state().unit());
+        List<PackedUnit> around = new UnitRepository(session).around(row.run().state().unit());
         return new Arrival.Coming(
                 new Pieces.Stretch(row.ref(), row.run().span()),
                 around.isEmpty() ? "" : around.get(around.size() - 1).id());

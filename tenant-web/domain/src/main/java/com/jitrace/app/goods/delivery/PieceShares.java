@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,14 +30,14 @@ import org.hibernate.Session;
 class PieceShares {
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    PieceShares(Organisations organisations, VisibleCodes visibleCodes, ReadModel model, Clock clock) {
+    PieceShares(Organisations organisations, VisibleCodes visibleCodes, ReadModelQueries readModelQueries, Clock clock) {
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -74,7 +74,7 @@ class PieceShares {
         }
         long now = clock.millis();
         String region = where.map(PlaceInput::region).orElse("");
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .filter(auth -> auth.toParty().equals(share.party().id()))
                 .anyMatch(auth -> isInForce(auth, now)
                         && auth.acts().contains(act.written())

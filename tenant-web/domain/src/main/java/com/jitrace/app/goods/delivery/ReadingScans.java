@@ -5,12 +5,12 @@ import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,14 +32,14 @@ class ReadingScans {
     private final Databases databases;
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    ReadingScans(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabels labels) {
+    ReadingScans(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabelRepository unitLabelRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     List<DeliveryComparison.Scan> read(OrganisationId self, List<String> typed) {
@@ -77,10 +77,10 @@ class ReadingScans {
     }
 
     private Pieces unit(Session session, String text, Set<String> own) {
-        return labels.unit(session, text)
-                .flatMap(id -> new Units(session).find(id))
-                .filter(unit -> UnitLabels.concerns(session, unit, own))
-                .map(unit -> Pieces.of(new Units(session)
+        return unitLabelRepository.unit(session, text)
+                .flatMap(id -> new UnitRepository(session).find(id))
+                .filter(unit -> UnitLabelRepository.concerns(session, unit, own))
+                .map(unit -> Pieces.of(new UnitRepository(session)
                         .contents(unit.id()).stream()
                                 .map(row -> new Pieces.Stretch(
                                         row.ref(),

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,14 +32,14 @@ class ReportingDeliveries {
     record Subjects(List<DeliveryReport.Subject> all, List<Refusal> refusals) {}
 
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Events events;
     private final Ids ids;
 
     @Inject
-    ReportingDeliveries(Organisations organisations, ReadModel model, Events events, Ids ids) {
+    ReportingDeliveries(Organisations organisations, ReadModelQueries readModelQueries, Events events, Ids ids) {
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.events = events;
         this.ids = ids;
     }
@@ -52,7 +52,7 @@ class ReportingDeliveries {
     Subjects subjects(Session session, Set<String> own, Said said) {
         List<DeliveryReport.Subject> all = new ArrayList<>();
         List<Refusal> refusals = new ArrayList<>();
-        DeliveryReports known = new DeliveryReports(session);
+        DeliveryReportRepository known = new DeliveryReportRepository(session);
         Pieces damaged = said.damaged().without(known.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
         Pieces missing = said.missing().without(known.reported(DeliveryReport.Kind.MISSING, said.missing()));
         Pieces here = said.comingIn().or(inHand(session, own, missing));
@@ -67,8 +67,8 @@ class ReportingDeliveries {
     private void add(
             Session session, Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
         for (Pieces.Stretch stretch : group.pieces().stretches()) {
-            List<DeliveryReports.Shipment> shipments = isOurs(session, own, stretch)
-                    ? new DeliveryReports(session)
+            List<DeliveryReportRepository.Shipment> shipments = isOurs(session, own, stretch)
+                    ? new DeliveryReportRepository(session)
                             .shipments(stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
                     : List.of();
             int sent = shipments.stream()
@@ -101,7 +101,7 @@ class ReportingDeliveries {
     /** Whether this organisation holds every piece or is its addressee. */
     private boolean isOurs(Session session, Set<String> own, Pieces.Stretch stretch) {
         Run.Span span = stretch.span();
-        return Run.within(model.runs(session, stretch.ref(), span.first(), span.last()), span.first(), span.last())
+        return Run.within(readModelQueries.runs(session, stretch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
                 .map(Run::state)
                 .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
@@ -115,7 +115,7 @@ class ReportingDeliveries {
 
     private Pieces inHand(Session session, Set<String> own, Pieces pieces) {
         return Pieces.of(pieces.stretches().stream()
-                        .flatMap(one -> model
+                        .flatMap(one -> readModelQueries
                                 .runs(
                                         session,
                                         one.ref(),

@@ -14,9 +14,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Correct;
@@ -61,16 +61,16 @@ class SettlementMoves {
     private record Parcel(Pieces pieces, String unit, Optional<ItemEvent> shipped, DeliveryState state) {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SelectionResolver resolver;
     private final PieceShares shares;
     private final Recording recording;
 
     @Inject
     SettlementMoves(
-            Databases databases, ReadModel model, SelectionResolver resolver, PieceShares shares, Recording recording) {
+            Databases databases, ReadModelQueries readModelQueries, SelectionResolver resolver, PieceShares shares, Recording recording) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.resolver = resolver;
         this.shares = shares;
         this.recording = recording;
@@ -133,7 +133,7 @@ class SettlementMoves {
     private List<Parcel> parcels(Session session, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
         Map<String, Parcel> parcels = new TreeMap<>();
         for (Pieces.Stretch stretch : pieces.stretches()) {
-            for (Run run : model.runs(
+            for (Run run : readModelQueries.runs(
                     session,
                     stretch.ref(),
                     stretch.span().first(),
@@ -143,7 +143,7 @@ class SettlementMoves {
                         .and(pieces);
                 if (decision == DeliveryDecision.TAKE_BACK && state == DeliveryState.ON_THE_WAY) {
                     here.stretches()
-                            .forEach(one -> new DeliveryReports(session)
+                            .forEach(one -> new DeliveryReportRepository(session)
                                     .shipments(
                                             one,
                                             entry -> entry.toParty()
@@ -174,7 +174,7 @@ class SettlementMoves {
     }
 
     private static String outermost(Session session, ItemState state) {
-        List<PackedUnit> around = new Units(session).around(state.unit());
+        List<PackedUnit> around = new UnitRepository(session).around(state.unit());
         return around.isEmpty() ? "" : around.get(around.size() - 1).id();
     }
 

@@ -93,7 +93,7 @@ public class SettlingDeliveries {
             return true;
         });
         return unitOfWork.inDatabaseOf(self, session -> {
-            DeliveryReports reports = new DeliveryReports(session);
+            DeliveryReportRepository reports = new DeliveryReportRepository(session);
             return Stream.concat(reports.open().stream(), withEnded ? reports.ended().stream() : Stream.of())
                     .flatMap(report -> following.lines(session, who, report).stream())
                     .toList();
@@ -110,7 +110,7 @@ public class SettlingDeliveries {
         SignedIn who = unitOfWork.user();
         OrganisationId self = who.organisation();
         Optional<DeliveryReport> found =
-                unitOfWork.inDatabaseOf(self, session -> new DeliveryReports(session).find(id));
+                unitOfWork.inDatabaseOf(self, session -> new DeliveryReportRepository(session).find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
@@ -135,7 +135,7 @@ public class SettlingDeliveries {
             Choice choice,
             List<SettlementMoves.Move> planned,
             Optional<Refusal> refusal) {
-        DeliveryReport report = new DeliveryReports(session).find(choice.id()).orElseThrow();
+        DeliveryReport report = new DeliveryReportRepository(session).find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDecision.KEEP) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;

@@ -34,7 +34,7 @@ class ComparingDespatches implements Subscriber {
             Map<String, String> entries, List<ItemEvent> shipments, List<ItemEvent> later, boolean begun) {}
 
     /** @param recorded counted pieces that have come by any shipment */
-    private record ReceiverSide(DespatchRows.Count count, List<ItemEvent> later, Pieces recorded, Pieces settled) {}
+    private record ReceiverSide(DespatchRepository.Count count, List<ItemEvent> later, Pieces recorded, Pieces settled) {}
 
     private record Comparison(
             Despatch despatch,
@@ -73,7 +73,7 @@ class ComparingDespatches implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         DespatchChanged changed = event.as(DespatchChanged.class);
         databases
-                .of(organisation, session -> new DespatchRows(session).find(changed.despatch()))
+                .of(organisation, session -> new DespatchRepository(session).find(changed.despatch()))
                 .ifPresent(despatch -> {
                     // a listed receiver has no side, so only the advice is compared, as for a despatch to oneself
                     Party partner = organisations
@@ -102,12 +102,12 @@ class ComparingDespatches implements Subscriber {
 
     /** Empty while a shipment is pending, because its goods would count as missing; its outcome starts the next comparison. */
     private static Optional<SenderSide> senderSide(Session session, String id) {
-        DespatchRows rows = new DespatchRows(session);
+        DespatchRepository rows = new DespatchRepository(session);
         if (rows.hasEntry(id, "entry IS NULL")) {
             return Optional.empty();
         }
         Map<String, String> entries = rows.entries(id);
-        DespatchSteps steps = new DespatchSteps(session);
+        DespatchStepQueries steps = new DespatchStepQueries(session);
         List<ItemEvent> shipments = steps.shipments(entries.keySet());
         if (shipments.stream().map(ItemEvent::entry).distinct().count() < entries.size()) {
             throw new IllegalStateException("the read model does not have all shipments of despatch " + id + " yet");
@@ -118,8 +118,8 @@ class ComparingDespatches implements Subscriber {
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {
         List<String> parties = organisations.partyIds(receiver);
         return databases.of(receiver, session -> {
-            DespatchRows.Count count = new DespatchRows(session).count(despatch.id());
-            DespatchSteps steps = new DespatchSteps(session);
+            DespatchRepository.Count count = new DespatchRepository(session).count(despatch.id());
+            DespatchStepQueries steps = new DespatchStepQueries(session);
             return new ReceiverSide(
                     count,
                     steps.after(sent.shipments()),
@@ -130,7 +130,7 @@ class ComparingDespatches implements Subscriber {
 
     private Comparison compare(Despatch despatch, SenderSide sent, Party receiver) {
         ReceiverSide received = receiverSide(receiver.organisation(), despatch, sent);
-        DespatchRows.Count count = received.count();
+        DespatchRepository.Count count = received.count();
         ShippedGoods goods = ShippedGoods.of(
                 sent.entries().keySet(),
                 Stream.of(sent.shipments(), sent.later(), received.later())
@@ -169,7 +169,7 @@ class ComparingDespatches implements Subscriber {
 
     private boolean copy(Session session, Comparison comparison) {
         Despatch despatch = comparison.despatch();
-        DespatchRows rows = new DespatchRows(session);
+        DespatchRepository rows = new DespatchRepository(session);
         if (rows.find(despatch.id()).isEmpty()) {
             events.publish(session, new DespatchAnnounced(despatch.id(), despatch.name(), despatch.sender()));
         }
@@ -182,7 +182,7 @@ class ComparingDespatches implements Subscriber {
     /** Returns whether the differences have changed. */
     private boolean store(Session session, Comparison comparison, boolean atSender) {
         Despatch despatch = comparison.despatch();
-        DespatchRows rows = new DespatchRows(session);
+        DespatchRepository rows = new DespatchRepository(session);
         Despatch before = rows.open(
                 despatch.id(), atSender, despatch.sender(), despatch.receiver(), despatch.number(), clock.millis());
         rows.setShipped(despatch.id(), comparison.shipped(), comparison.countedAt());

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,13 +19,13 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class CountingDespatches {
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Events events;
 
     @Inject
-    CountingDespatches(UnitOfWork unitOfWork, ReadModel model, Events events) {
+    CountingDespatches(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, Events events) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.events = events;
     }
 
@@ -33,7 +33,7 @@ public class CountingDespatches {
     public Optional<Despatch> incoming(String named) {
         String number = DespatchAdvice.of("", named).despatch();
         return unitOfWork.inOwnDatabase(session -> {
-            DespatchRows rows = new DespatchRows(session);
+            DespatchRepository rows = new DespatchRepository(session);
             List<Despatch> found =
                     rows.where(Sql.of("NOT by_us AND (id = ? OR number = ?) LIMIT 2", Sql.ascii(number), number));
             if (found.isEmpty()) {
@@ -52,38 +52,38 @@ public class CountingDespatches {
      * @param unidentified the number of items that are not known by their codes; a repeated count does not double it
      */
     public void add(Session session, String despatch, Pieces came, Pieces missing, int unidentified) {
-        DespatchRows.Count before = new DespatchRows(session).count(despatch);
+        DespatchRepository.Count before = new DespatchRepository(session).count(despatch);
         store(
                 session,
                 despatch,
-                new DespatchRows.Count(
+                new DespatchRepository.Count(
                         before.pieces().or(came).without(missing),
                         Math.max(before.unidentified(), unidentified),
                         before.at() > 0
                                 ? before.height()
-                                : model.cursor(session).height(),
+                                : readModelQueries.cursor(session).height(),
                         unitOfWork.now()));
     }
 
     /** Takes the goods that were not shipped out of the count: they went back, or were scanned by mistake. False without such a despatch. */
     public boolean removeSurplus(String id) {
         return unitOfWork.inOwnDatabase(session -> {
-            DespatchRows rows = new DespatchRows(session);
+            DespatchRepository rows = new DespatchRepository(session);
             Optional<Despatch> found = rows.lock(id).filter(despatch -> !despatch.byUs());
             found.ifPresent(despatch -> {
-                DespatchRows.Count count = rows.count(id);
+                DespatchRepository.Count count = rows.count(id);
                 store(
                         session,
                         despatch.id(),
-                        new DespatchRows.Count(
+                        new DespatchRepository.Count(
                                 count.pieces().and(Pieces.of(despatch.shipped())), 0, count.height(), count.at()));
             });
             return found.isPresent();
         });
     }
 
-    private void store(Session session, String despatch, DespatchRows.Count count) {
-        new DespatchRows(session).setCount(despatch, count);
+    private void store(Session session, String despatch, DespatchRepository.Count count) {
+        new DespatchRepository(session).setCount(despatch, count);
         events.publish(session, new DespatchChanged(despatch, unitOfWork.newId()));
     }
 }

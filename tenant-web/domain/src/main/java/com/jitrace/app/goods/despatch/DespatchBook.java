@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -74,7 +74,7 @@ public class DespatchBook {
     private static boolean isReadable(AdviceLine line) {
         return Gtin.read(line.gtin()).isPresent()
                 && line.quantity() > 0
-                && (line.lot().isBlank() || Lots.isLabel(line.lot()));
+                && (line.lot().isBlank() || LotRepository.isLabel(line.lot()));
     }
 
     /** For an addressee to which goods may be shipped; call it outside transactions. */
@@ -113,7 +113,7 @@ public class DespatchBook {
     String announce(Session session, Addressed addressed) {
         List<String> orders = store(session, addressed);
         if (addressed.advice().lines().isEmpty()) {
-            new DespatchRows(session).setAdvice(addressed.id(), orders, List.of());
+            new DespatchRepository(session).setAdvice(addressed.id(), orders, List.of());
         }
         events.publish(session, new DespatchChanged(addressed.id(), unitOfWork.newId()));
         return addressed.id();
@@ -121,7 +121,7 @@ public class DespatchBook {
 
     /** Returns all order numbers of the despatch. */
     private List<String> store(Session session, Addressed addressed) {
-        DespatchRows rows = new DespatchRows(session);
+        DespatchRepository rows = new DespatchRepository(session);
         DespatchAdvice advice = addressed.advice();
         Despatch known = rows.open(
                 addressed.id(),
@@ -135,7 +135,7 @@ public class DespatchBook {
                 .toList();
         List<AdviceLine> lines = advice.lines().stream()
                 .map(line -> new AdviceLine(
-                        Gtin.read(line.gtin()).orElseThrow().value(), Lots.tidy(line.lot()), line.quantity()))
+                        Gtin.read(line.gtin()).orElseThrow().value(), LotRepository.tidy(line.lot()), line.quantity()))
                 .toList();
         rows.setAdvice(known.id(), orders, lines.isEmpty() ? known.lines() : lines);
         return orders;

@@ -16,7 +16,7 @@ class DespatchNotifications {
                 .on(
                         DespatchCompared.DIFFERS,
                         DespatchCompared.class,
-                        (organisation, compared) -> new Addressees.WithRoles(ListingDespatches.TRADERS)
+                        (organisation, compared) -> new Addressees.WithRoles(DespatchQueries.TRADERS)
                                 .get(
                                         "despatch.differs",
                                         compared.number(),

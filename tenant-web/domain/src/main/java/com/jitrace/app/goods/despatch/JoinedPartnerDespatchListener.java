@@ -36,7 +36,7 @@ class JoinedPartnerDespatchListener implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoined.class).party();
         return databases.of(brand, session -> {
-            new DespatchRows(session)
+            new DespatchRepository(session)
                     .idsSentTo(party)
                     .forEach(id -> events.publish(session, new DespatchChanged(id, "joined")));
             return Result.DONE;

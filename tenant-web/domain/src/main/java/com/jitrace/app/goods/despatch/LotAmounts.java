@@ -4,11 +4,11 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,15 +24,15 @@ import org.hibernate.Session;
 class LotAmounts {
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
-    private final Lots lots;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
 
     @Inject
-    LotAmounts(Databases databases, CodeLookup codeLookup, ReadModel model, Lots lots) {
+    LotAmounts(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, LotRepository lotRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.model = model;
-        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
     }
 
     Set<OrganisationId> brands(Pieces pieces) {
@@ -45,7 +45,7 @@ class LotAmounts {
     /** Pieces of other brands stay unidentified, so that a sender does not learn what else its receiver deals in. */
     List<LotAmount> of(Pieces pieces, Set<OrganisationId> brands) {
         List<LotAmount> amounts = new ArrayList<>();
-        for (Pieces.Stretch bounds : DespatchSteps.bounds(pieces)) {
+        for (Pieces.Stretch bounds : DespatchStepQueries.bounds(pieces)) {
             Pieces ofBatch = pieces.and(Pieces.of(List.of(bounds)));
             amounts.addAll(codeLookup
                     .findBatch(bounds.ref())
@@ -63,7 +63,7 @@ class LotAmounts {
     private List<LotAmount> of(Session session, IssuedBatch batch, Run.Span span, Pieces pieces) {
         String product = session.find(Product.class, batch.productId()).name();
         Map<String, List<Pieces.Stretch>> byLot =
-                Run.within(model.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())
+                Run.within(readModelQueries.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())
                         .stream()
                         .collect(Collectors.groupingBy(
                                 run -> run.state().lot(),
@@ -73,7 +73,7 @@ class LotAmounts {
                 .map(lot -> new LotAmount(
                         batch.gtin().value(),
                         product,
-                        lots.label(session, lot.getKey()).map(Lots::tidy).orElse(""),
+                        lotRepository.label(session, lot.getKey()).map(LotRepository::tidy).orElse(""),
                         Pieces.of(lot.getValue()).and(pieces).count()))
                 .toList();
     }

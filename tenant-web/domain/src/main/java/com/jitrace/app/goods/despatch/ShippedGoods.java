@@ -21,7 +21,7 @@ record ShippedGoods(Pieces shipped, Pieces accounted) {
      * @param entries the shipments of the despatch
      * @param steps these and the later steps of their items; one that both sides know may come twice
      */
-    static ShippedGoods of(Set<String> entries, List<ItemEvent> steps, DespatchRows.Count count) {
+    static ShippedGoods of(Set<String> entries, List<ItemEvent> steps, DespatchRepository.Count count) {
         Set<String> senders = new HashSet<>();
         Pieces shipped = Pieces.NONE;
         Pieces underWay = Pieces.NONE;
@@ -51,7 +51,7 @@ record ShippedGoods(Pieces shipped, Pieces accounted) {
     }
 
     /** A counted case is received as a whole, so its receipt says nothing of the pieces that were not in it. */
-    private static boolean showsArrival(ItemEvent receipt, Pieces named, DespatchRows.Count count) {
+    private static boolean showsArrival(ItemEvent receipt, Pieces named, DespatchRepository.Count count) {
         return receipt.height() > count.height()
                 && (receipt.viaUnit().isEmpty() || named.and(count.pieces()).isEmpty());
     }

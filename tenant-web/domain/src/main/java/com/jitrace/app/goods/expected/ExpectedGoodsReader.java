@@ -4,8 +4,8 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Pack;
@@ -92,14 +92,14 @@ public class ExpectedGoodsReader {
         ExpectedGoods goods = new ExpectedGoods(id -> Optional.ofNullable(units.get(id)));
         Set<String> named = new HashSet<>(wanted.units());
         named.addAll(readItems(session, wanted.items(), goods));
-        readOutwards(new Units(session), named, units);
+        readOutwards(new UnitRepository(session), named, units);
         Map<String, List<String>> packings = pendingPackings(pending);
         Set<String> opened = new HashSet<>(wanted.units());
         if (wanted.neighbours()) {
             opened.addAll(units.keySet());
             opened.addAll(packings.keySet());
         }
-        readInwards(new Units(session), opened, packings, goods)
+        readInwards(new UnitRepository(session), opened, packings, goods)
                 .forEach(unit -> units.putIfAbsent(unit.id(), state(unit)));
         pending.forEach(decision -> decision.statements().stream()
                 .filter(statement -> !opened.isEmpty() || !sellsOnlyOthers(statement, wanted.items()))
@@ -110,7 +110,7 @@ public class ExpectedGoodsReader {
     /** Returns the units that the items are in. */
     private static Set<String> readItems(Session session, List<BatchItems> items, ExpectedGoods goods) {
         Set<String> units = new HashSet<>();
-        RunBuffer certified = new RunBuffer(session, RunTable.READ_MODEL);
+        RunBuffer certified = new RunBuffer(session, RunQueries.READ_MODEL);
         certified.preload(items);
         for (BatchItems some : items) {
             for (Run.Span span : Run.Span.of(some)) {
@@ -123,7 +123,7 @@ public class ExpectedGoodsReader {
         return units;
     }
 
-    private static void readOutwards(Units stored, Set<String> named, Map<String, ExpectedGoods.UnitState> units) {
+    private static void readOutwards(UnitRepository stored, Set<String> named, Map<String, ExpectedGoods.UnitState> units) {
         List<String> level = List.copyOf(named);
         while (!level.isEmpty()) {
             List<PackedUnit> found = stored.findAll(level);
@@ -138,7 +138,7 @@ public class ExpectedGoodsReader {
 
     /** Returns the certified units inside these. */
     private static List<PackedUnit> readInwards(
-            Units stored, Set<String> opened, Map<String, List<String>> packings, ExpectedGoods goods) {
+            UnitRepository stored, Set<String> opened, Map<String, List<String>> packings, ExpectedGoods goods) {
         List<PackedUnit> inner = new ArrayList<>();
         Set<String> seen = new HashSet<>(opened);
         List<String> level = List.copyOf(opened);

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -93,7 +93,7 @@ class AddresseeNames {
                                 .flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number()))
                                         .map(key -> Map.entry(key, one.party()))),
                         databases
-                                .read(brand, session -> new SiteRows(session).where(listed, Integer.MAX_VALUE))
+                                .read(brand, session -> new SiteRepository(session).where(listed, Integer.MAX_VALUE))
                                 .stream()
                                 .filter(site -> parties.contains(site.party()))
                                 .map(site -> Map.entry(site.gln(), site.party())))

@@ -11,7 +11,7 @@ import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFault;
@@ -213,7 +213,7 @@ final class ImportCheck {
     }
 
     private static String unit(String typed) {
-        return UnitLabels.numberIn(typed).orElse(typed);
+        return UnitLabelRepository.numberIn(typed).orElse(typed);
     }
 
     private boolean isFirst(FieldRow row, String named) {

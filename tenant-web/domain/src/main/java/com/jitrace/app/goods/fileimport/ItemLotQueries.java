@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the lots of many items at once from their brand's records. */
-record ItemLotQueries(UnitOfWork unitOfWork, Lots lots) {
+record ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots) {
     /** The printed labels; an item without a lot is left out. */
     Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
         return unitOfWork.readDatabaseOf(brand, session -> {
-            RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+            RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
             Function<IssuedItem, Run.Span> span = item -> new Run.Span(item.index(), item.index());
             items.stream()
                     .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))
@@ -30,7 +30,7 @@ record ItemLotQueries(UnitOfWork unitOfWork, Lots lots) {
                             .state()
                             .lot()));
             Map<IssuedItem, String> labels = new HashMap<>();
-            Lots.labels(session, byLot.keySet())
+            LotRepository.labels(session, byLot.keySet())
                     .forEach((lot, label) ->
                             byLot.getOrDefault(lot, List.of()).forEach(item -> labels.put(item, label)));
             return labels;

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
@@ -54,7 +54,7 @@ public class MovementImporter implements Importer {
     private final VisibleCodes visibleCodes;
     private final AddresseeNames partners;
     private final RecordingMovements movements;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final OfferingSteps packs;
 
     @Inject
@@ -63,13 +63,13 @@ public class MovementImporter implements Importer {
             VisibleCodes visibleCodes,
             AddresseeNames partners,
             RecordingMovements movements,
-            Lots lots,
+            LotRepository lotRepository,
             OfferingSteps packs) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
         this.movements = movements;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
         this.packs = packs;
     }
 
@@ -160,7 +160,7 @@ public class MovementImporter implements Importer {
                 check,
                 packs.packsForFiles(),
                 FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)));
-        StatedLots stated = new StatedLots(unitOfWork, lots);
+        StatedLots stated = new StatedLots(unitOfWork, lotRepository);
         for (Step step : read) {
             if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
@@ -168,7 +168,7 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        StatedGoods.checkLots(new ItemLotQueries(unitOfWork, lots), check, read);
+        StatedGoods.checkLots(new ItemLotQueries(unitOfWork, lotRepository), check, read);
         CheckedSteps steps = movements.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new StepReport(check, partners.names(self)).add(steps);

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -54,7 +54,7 @@ public final class ReleaseColumns {
                 label,
                 refusal -> faults.add(FieldFault.worded(LOT, refusal.code(), refusal::sentence)));
         if (release.lot()
-                .filter(lot -> !Lots.isLabel(lot) || Table.isError(lot))
+                .filter(lot -> !LotRepository.isLabel(lot) || Table.isError(lot))
                 .isPresent()) {
             faults.add(FieldFault.of(LOT, "movements.fault.LOT").withCode("capture.lot-form"));
         } else if (release.lot().isEmpty()
@@ -66,7 +66,7 @@ public final class ReleaseColumns {
 
     public static RowChange describe(RowChange change, Action.Release release) {
         LotDays days = release.days();
-        return change.with(LOT, release.lot().map(Lots::tidy).orElse(""))
+        return change.with(LOT, release.lot().map(LotRepository::tidy).orElse(""))
                 .with(LotForm.MADE, LotDays.text(days.made()))
                 .with(LotForm.EXPIRES, LotDays.text(days.expires()))
                 .with(LotForm.BEST_BEFORE, LotDays.text(days.bestBefore()));

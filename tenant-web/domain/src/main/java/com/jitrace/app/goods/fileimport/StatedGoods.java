@@ -3,7 +3,7 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.selection.Selection;
@@ -101,6 +101,6 @@ public final class StatedGoods {
 
     /** Spreadsheets drop leading zeros. */
     private static String comparable(String label) {
-        return Lots.tidy(label).replaceFirst("^0+", "").toUpperCase(Locale.ROOT);
+        return LotRepository.tidy(label).replaceFirst("^0+", "").toUpperCase(Locale.ROOT);
     }
 }

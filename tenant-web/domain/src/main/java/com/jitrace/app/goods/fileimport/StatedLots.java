@@ -2,7 +2,7 @@ package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
@@ -19,13 +19,13 @@ public final class StatedLots {
     private record LotName(String product, String label) {}
 
     private final UnitOfWork unitOfWork;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final Map<LotName, LotDays> days = new HashMap<>();
     private final Map<Map.Entry<String, Action.Release>, Optional<FieldFault>> faults = new HashMap<>();
 
-    public StatedLots(UnitOfWork unitOfWork, Lots lots) {
+    public StatedLots(UnitOfWork unitOfWork, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
     }
 
     public Optional<FieldFault> add(String product, Action.Release release) {
@@ -38,8 +38,8 @@ public final class StatedLots {
     }
 
     private Optional<FieldFault> add(Session session, String product, String label, LotDays stated) {
-        Optional<ProductionLot> stored = lots.find(session, product, label);
-        LotName name = new LotName(product, Lots.tidy(label).toLowerCase(Locale.ROOT));
+        Optional<ProductionLot> stored = lotRepository.find(session, product, label);
+        LotName name = new LotName(product, LotRepository.tidy(label).toLowerCase(Locale.ROOT));
         LotDays known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDays.NONE));
         days.put(name, known.or(stated));
         return LabelledRelease.contradiction(label, known, stated)
@@ -47,12 +47,12 @@ public final class StatedLots {
                         stated.expires().isPresent() ? LotForm.EXPIRES : LotForm.BEST_BEFORE,
                         refusal.code(),
                         refusal::sentence))
-                .or(() -> stored.isEmpty() ? Lots.damagedBySpreadsheet(session, product, label) : Optional.empty());
+                .or(() -> stored.isEmpty() ? LotRepository.damagedBySpreadsheet(session, product, label) : Optional.empty());
     }
 
     /** Gives the lots the days that they lack. A release does that itself; this is for items that were released before. */
     public void store(Session session) {
-        days.forEach((name, stated) -> lots.find(session, name.product(), name.label())
-                .ifPresent(lot -> lots.addDays(session, lot.id(), stated)));
+        days.forEach((name, stated) -> lotRepository.find(session, name.product(), name.label())
+                .ifPresent(lot -> lotRepository.addDays(session, lot.id(), stated)));
     }
 }

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,13 +25,13 @@ public class ReadingFirstLabel {
     private record Position(Next next, boolean pending) {}
 
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final ReadingPrints prints;
 
     @Inject
-    ReadingFirstLabel(UnitOfWork unitOfWork, ReadModel model, ReadingPrints prints) {
+    ReadingFirstLabel(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, ReadingPrints prints) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.prints = prints;
     }
 
@@ -77,18 +77,18 @@ public class ReadingFirstLabel {
     /** Empty once the codes are issued. */
     private Optional<Position> beforeCodes(Session session, FirstLabelRow row, boolean ordered, boolean refused) {
         Product product = session.find(Product.class, row.productId());
-        boolean recorded = model.product(session, row.productId()).isPresent();
+        boolean recorded = readModelQueries.product(session, row.productId()).isPresent();
         if (product == null || product.isWithdrawn() || (!recorded && refused)) {
             return Optional.of(new Position(Next.PRODUCT, false));
         }
-        if (model.batch(session, row.ref()).isPresent()) {
+        if (readModelQueries.batch(session, row.ref()).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(ordered && !refused ? new Position(Next.LABELS, true) : new Position(Next.CODES, !recorded));
     }
 
     private Position withCodes(Session session, FirstLabelRow row, Optional<PrintOrder> print, boolean releasing) {
-        List<String> status = Run.within(model.runs(session, row.ref(), 0, 0), 0, 0).stream()
+        List<String> status = Run.within(readModelQueries.runs(session, row.ref(), 0, 0), 0, 0).stream()
                 .map(run -> run.state().status())
                 .toList();
         if (status.contains(ItemState.CANCELLED)) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.label;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.label.Gs1Data;
 import java.time.LocalDate;
@@ -14,7 +14,7 @@ public record PrintedLot(String name, Optional<LocalDate> expires, Optional<Loca
 
     public static PrintedLot of(ProductionLot lot) {
         return new PrintedLot(
-                Lots.tidy(lot.label()), lot.days().expires(), lot.days().bestBefore());
+                LotRepository.tidy(lot.label()), lot.days().expires(), lot.days().bestBefore());
     }
 
     /** The day that a label shows: the expiry, or else the best-before day. */

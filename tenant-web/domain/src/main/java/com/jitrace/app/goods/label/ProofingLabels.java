@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.LabelAddresses;
 import com.jitrace.app.goods.context.ProductLabels;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -30,15 +30,15 @@ public class ProofingLabels {
     private final BrandLogos logos;
     private final LabelAddresses addresses;
     private final ProductLabels packs;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
-    ProofingLabels(UnitOfWork unitOfWork, BrandLogos logos, LabelAddresses addresses, ProductLabels packs, Lots lots) {
+    ProofingLabels(UnitOfWork unitOfWork, BrandLogos logos, LabelAddresses addresses, ProductLabels packs, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
         this.logos = logos;
         this.addresses = addresses;
         this.packs = packs;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
     }
 
     /** With a sample product and no lot. */
@@ -65,7 +65,7 @@ public class ProofingLabels {
         Optional<PrintedLot> lot = lotName.isEmpty()
                 ? Optional.of(PrintedLot.NONE)
                 : unitOfWork.inOwnDatabase(
-                        session -> lots.find(session, product.id(), lotName).map(PrintedLot::of));
+                        session -> lotRepository.find(session, product.id(), lotName).map(PrintedLot::of));
         if (lot.isEmpty()) {
             return LabelProof.Unprintable.of("lot", "labels.lot-unknown", lotName);
         }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.entry.Release;
 import com.jitrace.chain.entry.Statement;
@@ -23,14 +23,14 @@ public class ContractLots implements PreSubmitDelivery {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final Outbox outbox;
 
     @Inject
-    ContractLots(UnitOfWork unitOfWork, Organisations organisations, Lots lots, Outbox outbox) {
+    ContractLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository, Outbox outbox) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
         this.outbox = outbox;
     }
 
@@ -38,8 +38,8 @@ public class ContractLots implements PreSubmitDelivery {
     public String open(OrganisationId brand, String product, String label, LotDays days) {
         String party = organisations.brandParty(brand);
         return unitOfWork.inDatabaseOf(brand, session -> {
-            Lots.Named lot = lots.named(session, product, label);
-            lots.addDays(session, lot.id(), days);
+            LotRepository.Named lot = lotRepository.named(session, product, label);
+            lotRepository.addDays(session, lot.id(), days);
             lot.opening()
                     .ifPresent(
                             opening -> outbox.add(session, brand, party, "lot", unitOfWork.user(), List.of(opening)));
@@ -66,7 +66,7 @@ public class ContractLots implements PreSubmitDelivery {
     }
 
     private boolean isAnyPending(Session brand, Set<String> named) {
-        return named.stream().anyMatch(id -> new Genealogy(brand).lot(id).isEmpty())
+        return named.stream().anyMatch(id -> new PartQueries(brand).lot(id).isEmpty())
                 && outbox.allOnTheirWay(brand, List.of(), PENDING_ROWS_MAX)
                         .map(rows -> rows.stream()
                                 .flatMap(row -> row.statements().stream())

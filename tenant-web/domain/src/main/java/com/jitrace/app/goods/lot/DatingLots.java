@@ -14,7 +14,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.chain.entry.Statement;
@@ -59,16 +59,16 @@ public class DatingLots {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final Outbox outbox;
     private final EnabledPacks packs;
 
     @Inject
-    DatingLots(UnitOfWork unitOfWork, Organisations organisations, Lots lots, Outbox outbox, EnabledPacks packs) {
+    DatingLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository, Outbox outbox, EnabledPacks packs) {
         this.packs = packs;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
         this.outbox = outbox;
     }
 
@@ -90,7 +90,7 @@ public class DatingLots {
     private static Sql itemsOfRow(boolean withSold) {
         return withSold
                 ? Sql.of("last_index - first_index + 1")
-                : Sql.of("IF(status = 'released', ?, NULL)", RunRows.UNMARKED_ITEMS);
+                : Sql.of("IF(status = 'released', ?, NULL)", RunRepository.UNMARKED_ITEMS);
     }
 
     private static Sql items(boolean withSold) {
@@ -182,7 +182,7 @@ public class DatingLots {
             check(session, row, fields, ofRow).ifPresent(one -> {
                 all.add(one);
                 Optional.ofNullable(lines.putIfAbsent(
-                                one.product() + Lots.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
+                                one.product() + LotRepository.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
                         .ifPresent(first -> ofRow.accept(FieldFault.of("lot", "list.twice", first)));
             });
         }
@@ -194,7 +194,7 @@ public class DatingLots {
         String named = Gtin.read(form.product()).map(Gtin::value).orElse(Sql.ascii(form.product()));
         List<String> products = Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
                 .texts(session);
-        if (products.isEmpty() || !Lots.isLabel(form.lot())) {
+        if (products.isEmpty() || !LotRepository.isLabel(form.lot())) {
             faults.accept(
                     products.isEmpty()
                             ? FieldFault.of("product", "lots.product-bad", form.product())
@@ -202,9 +202,9 @@ public class DatingLots {
                                     .withCode("capture.lot-form"));
             return Optional.empty();
         }
-        Optional<ProductionLot> known = lots.find(session, products.getFirst(), form.lot());
+        Optional<ProductionLot> known = lotRepository.find(session, products.getFirst(), form.lot());
         if (known.isEmpty() && row.line() > 0) {
-            Lots.damagedBySpreadsheet(session, products.getFirst(), form.lot()).ifPresent(faults);
+            LotRepository.damagedBySpreadsheet(session, products.getFirst(), form.lot()).ifPresent(faults);
         }
         return Optional.of(new Checked(
                 row.line(),
@@ -225,7 +225,7 @@ public class DatingLots {
         List<Statement> openings = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         for (Checked one : all) {
-            Lots.Named named = lots.named(session, one.product(), one.label());
+            LotRepository.Named named = lotRepository.named(session, one.product(), one.label());
             named.opening().ifPresent(openings::add);
             ProductionLot lot = session.find(ProductionLot.class, named.id());
             lot.date(one.days());

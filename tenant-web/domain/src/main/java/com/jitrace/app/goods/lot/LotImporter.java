@@ -95,7 +95,7 @@ public class LotImporter implements Importer {
 
     private static void describe(DatingLots.Checked lot, FileCheck check) {
         LotDays before = lot.known().map(ProductionLot::days).orElse(LotDays.NONE);
-        String label = lot.known().map(ProductionLot::label).orElseGet(() -> Lots.tidy(lot.label()));
+        String label = lot.known().map(ProductionLot::label).orElseGet(() -> LotRepository.tidy(lot.label()));
         if (before.expires().isPresent() && !before.expires().equals(lot.days().expires())) {
             check.note(Sentence.of(
                     "lots.expiry-changes",

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.mark;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.despatch.Despatch;
-import com.jitrace.app.goods.despatch.DespatchNumbers;
+import com.jitrace.app.goods.despatch.DespatchNumberQueries;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
@@ -14,7 +14,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,14 +43,14 @@ class MarkTargets {
     private final UnitOfWork unitOfWork;
     private final SelectionResolver selections;
     private final Catalogue catalogue;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    MarkTargets(UnitOfWork unitOfWork, SelectionResolver selections, Catalogue catalogue, ReadModel model) {
+    MarkTargets(UnitOfWork unitOfWork, SelectionResolver selections, Catalogue catalogue, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.selections = selections;
         this.catalogue = catalogue;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     Target find(GoodsName name) {
@@ -64,10 +64,10 @@ class MarkTargets {
                         .map(String::strip)
                         .filter(line -> !line.isEmpty())
                         .toList());
-            case DESPATCH -> ofDespatch(unitOfWork.inOwnDatabase(session -> new DespatchNumbers(session).sentAs(text)));
+            case DESPATCH -> ofDespatch(unitOfWork.inOwnDatabase(session -> new DespatchNumberQueries(session).sentAs(text)));
             case BATCH ->
                 unitOfWork
-                        .inOwnDatabase(session -> model.batch(session, Sql.ascii(text)))
+                        .inOwnDatabase(session -> readModelQueries.batch(session, Sql.ascii(text)))
                         .map(batch -> Target.of(batch.ref(), Pieces.of(batch.ref(), 0, batch.count() - 1)))
                         .orElseGet(() -> Target.refused("goods-mark.no-batch"));
             case PRODUCT ->
@@ -81,7 +81,7 @@ class MarkTargets {
     /** Those of the items that a buyer has by the record. */
     Pieces sold(Session session, Pieces items) {
         return items.and(Pieces.of(items.refs().stream()
-                .flatMap(ref -> model.runs(session, ref).stream()
+                .flatMap(ref -> readModelQueries.runs(session, ref).stream()
                         .filter(run -> run.state().status().equals(ItemState.SOLD))
                         .map(run -> new Pieces.Stretch(ref, new Run.Span(run.first(), run.last()))))
                 .toList()));

@@ -88,7 +88,7 @@ public class MarkingGoods {
             return new NotMarked(sold.isEmpty() ? "goods-mark.no-goods" : "goods-mark.all-sold");
         }
         long now = unitOfWork.now();
-        GoodsMarks marks = new GoodsMarks(session);
+        GoodsMarkRepository marks = new GoodsMarkRepository(session);
         marks.remove(items, now);
         marks.remove(target.productId(), now);
         long id = marks.add(
@@ -107,7 +107,7 @@ public class MarkingGoods {
     }
 
     private Outcome lift(Session session, MarkTargets.Target target) {
-        GoodsMarks marks = new GoodsMarks(session);
+        GoodsMarkRepository marks = new GoodsMarkRepository(session);
         int items = marks.remove(target.items(), unitOfWork.now());
         return items > 0 || marks.remove(target.productId(), unitOfWork.now())
                 ? new Marked(Optional.empty(), items, 0)
@@ -117,7 +117,7 @@ public class MarkingGoods {
     /** Lifts a statement from all its goods; false if there is none with this id. */
     public boolean lift(long id) {
         return unitOfWork.inOwnDatabase(session -> {
-            GoodsMarks marks = new GoodsMarks(session);
+            GoodsMarkRepository marks = new GoodsMarkRepository(session);
             Optional<MarkedGoods> found = marks.find(id);
             found.filter(marked -> marked.liftedAt() == 0).ifPresent(marked -> {
                 marks.lift(id, unitOfWork.now());
@@ -138,12 +138,12 @@ public class MarkingGoods {
         return unitOfWork
                 .inOwnDatabase(session -> list.keys(session, query))
                 .load(ids ->
-                        unitOfWork.inOwnDatabase(session -> new GoodsMarks(session).where(SqlList.inOrder("id", ids))));
+                        unitOfWork.inOwnDatabase(session -> new GoodsMarkRepository(session).where(SqlList.inOrder("id", ids))));
     }
 
     public List<MarkedGoods> list(int offset, int rowsMax) {
         return unitOfWork.inOwnDatabase(
-                session -> new GoodsMarks(session).newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset)));
+                session -> new GoodsMarkRepository(session).newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset)));
     }
 
     private void publish(Session session, GoodsMark mark, String title) {

@@ -152,6 +152,6 @@ public class ArchiveService {
                 List.of("archive_id", "number"),
                 "created_at",
                 "TRUE",
-                FileStore.UNNAMED_MAX.minusDays(1));
+                MediaFileRepository.UNNAMED_MAX.minusDays(1));
     }
 }

@@ -75,9 +75,9 @@ public class SharingFiles {
 
     private boolean copy(MediaFile file, byte[] content, OrganisationId to) {
         return databases.of(to, session -> {
-            boolean room = new FileStore(session, clock.millis())
+            boolean room = new MediaFileRepository(session, clock.millis())
                     .put(
-                            new FileStore.Item(file.hash(), file.kind(), file.bytes(), file.addedBy()),
+                            new MediaFileRepository.Item(file.hash(), file.kind(), file.bytes(), file.addedBy()),
                             new ByteArrayInputStream(content));
             files.keep(session, file.hash());
             return room;

@@ -129,9 +129,9 @@ public class TakingFiles {
 
     private Taking keep(SignedIn who, UploadFile spooled, Kind kind) {
         return databases.of(who.organisation(), session -> {
-            FileStore shelf = new FileStore(session, clock.millis());
+            MediaFileRepository shelf = new MediaFileRepository(session, clock.millis());
             try (InputStream in = Files.newInputStream(spooled.file())) {
-                return shelf.put(new FileStore.Item(spooled.hash(), kind, spooled.bytes(), who.accountId()), in)
+                return shelf.put(new MediaFileRepository.Item(spooled.hash(), kind, spooled.bytes(), who.accountId()), in)
                         ? new Taken(spooled.hash(), kind, spooled.bytes())
                         : new NotTaken(NO_SPACE, SPACE_BYTES_MAX >> 20);
             } catch (IOException e) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.despatch.DespatchBook;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.step.Action;
@@ -32,8 +32,8 @@ class ActionChecks {
 
     private final Databases databases;
     private final Partners partners;
-    private final Lots lots;
-    private final LaterReturns returns;
+    private final LotRepository lotRepository;
+    private final LaterReturnQueries laterReturnQueries;
     private final ShipmentSteps shipments;
     private final Organisations organisations;
 
@@ -41,16 +41,16 @@ class ActionChecks {
     ActionChecks(
             Databases databases,
             Partners partners,
-            Lots lots,
-            LaterReturns returns,
+            LotRepository lotRepository,
+            LaterReturnQueries laterReturnQueries,
             ShipmentSteps shipments,
             Organisations organisations) {
         this.organisations = organisations;
         this.shipments = shipments;
         this.databases = databases;
         this.partners = partners;
-        this.lots = lots;
-        this.returns = returns;
+        this.lotRepository = lotRepository;
+        this.laterReturnQueries = laterReturnQueries;
     }
 
     void check(Draft draft, StepRound round) {
@@ -68,7 +68,7 @@ class ActionChecks {
             refusals.forEach(one::refuse);
         }
         shipments.check(round);
-        returns.refuseOlderSales(draft.self, round);
+        laterReturnQueries.refuseOlderSales(draft.self, round);
     }
 
     private Optional<Refusal> ofRelease(Draft draft, PlannedStep one, Action.Release release) {
@@ -85,7 +85,7 @@ class ActionChecks {
                 first -> databases
                         .read(
                                 one.goods.getFirst().party().tenant(),
-                                session -> lots.find(
+                                session -> lotRepository.find(
                                         session, one.products().iterator().next(), lot))
                         .map(ProductionLot::days)
                         .orElse(LotDays.NONE));

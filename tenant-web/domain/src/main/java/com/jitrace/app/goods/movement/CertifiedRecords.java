@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Correct;
@@ -31,12 +31,12 @@ class CertifiedRecords {
     private final Organisations organisations;
     private final Outbox outbox;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     CertifiedRecords(
-            Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup, ReadModel model) {
-        this.model = model;
+            Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
@@ -54,7 +54,7 @@ class CertifiedRecords {
             for (int index = 0; index < certified.statements().size(); index++) {
                 if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
                         && !(step instanceof Correct || step instanceof Observe || step instanceof AssignLot)) {
-                    all.add(Reversal.of(session, model, certified.entry(index), step.goods()));
+                    all.add(Reversal.of(session, readModelQueries, certified.entry(index), step.goods()));
                 }
             }
             // a gate receives and sends back in one record, and half of that must not be taken back
@@ -75,7 +75,7 @@ class CertifiedRecords {
                 ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
                 : databases.of(
                         self,
-                        session -> new Units(session)
+                        session -> new UnitRepository(session)
                                 .contents(((Goods.OfUnit) goods).unit()).stream()
                                         .map(row -> row.ref())
                                         .collect(Collectors.toSet()));

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -79,7 +79,7 @@ final class Draft {
     }
 
     static String lotKey(Set<String> product, String label) {
-        return product + Lots.tidy(label).toLowerCase(Locale.ROOT);
+        return product + LotRepository.tidy(label).toLowerCase(Locale.ROOT);
     }
 
     /** Lets later steps meet the goods as these steps and their entries leave them. */

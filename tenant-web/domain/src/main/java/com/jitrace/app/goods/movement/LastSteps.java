@@ -4,10 +4,10 @@ import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
@@ -25,7 +25,7 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
 
     static LastSteps of(Session session, List<BatchItems> items) {
         ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
-        items.forEach(some -> new EventRows(session)
+        items.forEach(some -> new ItemEventRepository(session)
                 .near(some.batch(), Run.Span.of(some), Long.MAX_VALUE)
                 .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
         return new LastSteps(last.of(items));
@@ -53,7 +53,7 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
                 ItemLists.portions(items)
                         .forEach(some -> all.add(new Reversal(
                                 entry, Optional.of(new Goods.Loose(some)), Pieces.ofItems(some), Pieces.NONE)));
-            } else if (new Units(session)
+            } else if (new UnitRepository(session)
                             .contents(step.viaUnit()).stream()
                                     .mapToInt(row -> row.run().count())
                                     .sum()

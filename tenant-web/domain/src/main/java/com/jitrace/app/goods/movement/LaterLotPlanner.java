@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -11,7 +11,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,16 +25,16 @@ class LaterLotPlanner {
     private final SelectionResolver resolver;
     private final MovementRules rules;
     private final Recording recording;
-    private final Lots lots;
+    private final LotRepository lotRepository;
     private final UnitOfWork unitOfWork;
 
     @Inject
     LaterLotPlanner(
-            SelectionResolver resolver, MovementRules rules, Recording recording, Lots lots, UnitOfWork unitOfWork) {
+            SelectionResolver resolver, MovementRules rules, Recording recording, LotRepository lotRepository, UnitOfWork unitOfWork) {
         this.resolver = resolver;
         this.rules = rules;
         this.recording = recording;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
     }
 
@@ -48,7 +48,7 @@ class LaterLotPlanner {
             return new MovementPlan.Refused(goods.refusals());
         } else if (!goods.shares().stream().allMatch(BrandShare::own)) {
             return MovementPlan.refused("", "capture.only-brand");
-        } else if (!Lots.isLabel(command.lot()) || products.size() != 1) {
+        } else if (!LotRepository.isLabel(command.lot()) || products.size() != 1) {
             return MovementPlan.refused(
                     command.lot(), products.size() == 1 ? "capture.lot-form" : "capture.lot-one-product");
         } else if (wouldLoseDates(who, goods, products.getFirst(), command.lot())) {
@@ -56,7 +56,7 @@ class LaterLotPlanner {
         }
         Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(
                 who.organisation(),
-                session -> lots.find(session, products.getFirst(), command.lot())
+                session -> lotRepository.find(session, products.getFirst(), command.lot())
                         .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
@@ -64,11 +64,11 @@ class LaterLotPlanner {
         Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), session -> {
-            Recording.Entries entries = recording.begin(session, Lots.ASSIGNMENT);
+            Recording.Entries entries = recording.begin(session, LotRepository.ASSIGNMENT);
             goods.shares()
                     .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
-                        Lots.Named lot = lots.named(session, products.getFirst(), command.lot());
-                        lots.addDays(session, lot.id(), command.days());
+                        LotRepository.Named lot = lotRepository.named(session, products.getFirst(), command.lot());
+                        lotRepository.addDays(session, lot.id(), command.days());
                         return lot.assigning(share.goods(), details);
                     }));
             return entries.send(who);
@@ -80,8 +80,8 @@ class LaterLotPlanner {
         Pieces items = BrandShare.looseItemsOf(goods.shares());
         return unitOfWork.readDatabaseOf(
                 who.organisation(),
-                session -> lots.find(session, product, lot).isEmpty()
-                        && new UnnamedLots(session)
+                session -> lotRepository.find(session, product, lot).isEmpty()
+                        && new UnnamedLotQueries(session)
                                 .rangesIn(items.refs()).stream()
                                         .filter(lost -> !lost.lotRecalled())
                                         .anyMatch(lost -> !items.and(

@@ -22,7 +22,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 
 /** Which roles may record which act. */
@@ -55,7 +55,7 @@ public final class MovementRoles {
     private static boolean isContractManufacturer(UnitOfWork unitOfWork) {
         return unitOfWork.readDatabaseOf(
                         unitOfWork.user().organisation(),
-                        Sql.of("SELECT ?", ReadModel.anyAuthorisationFor(Act.RELEASE.written()))::number)
+                        Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(Act.RELEASE.written()))::number)
                 == 1;
     }
 

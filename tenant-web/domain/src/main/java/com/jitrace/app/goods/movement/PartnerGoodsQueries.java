@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.arrival.Arrivals;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -16,23 +16,23 @@ import org.hibernate.Session;
 @Dependent
 public class PartnerGoodsQueries {
     private final Session session;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    PartnerGoodsQueries(Session session, UnitLabels labels) {
+    PartnerGoodsQueries(Session session, UnitLabelRepository unitLabelRepository) {
         this.session = session;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** Those of these parties that record nothing, also if a restore has lost their rows in the directory. */
     public Set<String> silentAmong(Collection<String> parties) {
-        Set<String> silent = new HashSet<>(Arrivals.silentAmong(session, parties));
+        Set<String> silent = new HashSet<>(ArrivalQueries.silentAmong(session, parties));
         if (!silent.containsAll(parties)) {
             silent.addAll(Sql.of(
                             "SELECT a.addressee FROM (?) a WHERE a.addressee IN (?) AND NOT ?",
-                            Holdings.addressees(),
+                            StockQueries.addressees(),
                             parties,
-                            Holdings.hasHeldGoods("a.addressee"))
+                            StockQueries.hasHeldGoods("a.addressee"))
                     .texts(session));
         }
         return silent;
@@ -40,6 +40,6 @@ public class PartnerGoodsQueries {
 
     /** By the unit's id; one without a label is left out. */
     Map<String, String> numbers(Collection<String> units) {
-        return labels.numbers(session, units);
+        return unitLabelRepository.numbers(session, units);
     }
 }

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRows;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ record PartnerStock(Session session, Party brand, Set<String> partners) {
     }
 
     private List<Held> runs() {
-        List<ItemRun> runs = new RunRows(session)
+        List<ItemRun> runs = new RunRepository(session)
                 .unmarkedWhere(Sql.of(
                         "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
                         partners,
@@ -68,7 +68,7 @@ record PartnerStock(Session session, Party brand, Set<String> partners) {
     private String outermost(Held held) {
         return held.unit().isEmpty()
                 ? ""
-                : new Units(session).around(held.unit()).getLast().id();
+                : new UnitRepository(session).around(held.unit()).getLast().id();
     }
 
     private static List<List<Held>> portions(List<Held> runs) {

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ItemLists;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -144,7 +144,7 @@ record PlannedEntry(
     }
 
     /** @param lot of a release */
-    List<Statement> statements(Details details, Optional<Lots.Named> lot) {
+    List<Statement> statements(Details details, Optional<LotRepository.Named> lot) {
         Goods goods = share.goods();
         return switch (action) {
             case Action.Release release ->

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -22,14 +22,14 @@ import org.hibernate.Session;
  * @param movedOn the items for which the correction would be a mere remark
  */
 record Reversal(EntryName entry, Optional<Goods> goods, Pieces pieces, Pieces movedOn) {
-    static Reversal of(Session session, ReadModel model, EntryName entry, Goods named) {
-        List<ItemEvent> steps = model.stepsOf(session, entry.toString());
+    static Reversal of(Session session, ReadModelQueries readModelQueries, EntryName entry, Goods named) {
+        List<ItemEvent> steps = readModelQueries.stepsOf(session, entry.toString());
         Pieces all = Pieces.of(steps.stream()
                 .map(step -> new Pieces.Stretch(step.ref(), span(step)))
                 .toList());
         if (named instanceof Goods.OfUnit unit) {
             boolean moved = !steps.isEmpty()
-                    && new Units(session)
+                    && new UnitRepository(session)
                             .find(unit.unit())
                             .filter(known -> known.lastLeaf() > steps.getFirst().leafIndex())
                             .isPresent();
@@ -41,7 +41,7 @@ record Reversal(EntryName entry, Optional<Goods> goods, Pieces pieces, Pieces mo
         Map<String, ItemEvent> byBatch =
                 steps.stream().collect(Collectors.toMap(ItemEvent::ref, step -> step, (one, other) -> one));
         Pieces movedOn = Pieces.of(byBatch.values().stream()
-                        .flatMap(step -> model.touchedSince(session, step, Long.MAX_VALUE).stream()
+                        .flatMap(step -> readModelQueries.touchedSince(session, step, Long.MAX_VALUE).stream()
                                 .map(span -> new Pieces.Stretch(step.ref(), span)))
                         .toList())
                 .and(all);

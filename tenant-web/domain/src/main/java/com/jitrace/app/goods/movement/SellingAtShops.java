@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.idempotency.KeyedAnswer;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ import java.util.function.Function;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.CLERK})
 public class SellingAtShops {
     private final UnitOfWork unitOfWork;
-    private final Sites sites;
+    private final SiteQueries siteQueries;
     private final MovementPlanner planner;
     private final NotingAttempts attempts;
     private final LastPlaces places;
@@ -37,7 +37,7 @@ public class SellingAtShops {
     @Inject
     SellingAtShops(
             UnitOfWork unitOfWork,
-            Sites sites,
+            SiteQueries siteQueries,
             MovementPlanner planner,
             NotingAttempts attempts,
             LastPlaces places,
@@ -45,14 +45,14 @@ public class SellingAtShops {
         this.sales = sales;
         this.places = places;
         this.unitOfWork = unitOfWork;
-        this.sites = sites;
+        this.siteQueries = siteQueries;
         this.planner = planner;
         this.attempts = attempts;
     }
 
     /** The open shop at which the signed-in person works. */
     public Optional<Site> shop() {
-        return sites.of(unitOfWork.user()).filter(Site::sells);
+        return siteQueries.of(unitOfWork.user()).filter(Site::sells);
     }
 
     public Recorded sell(Selection.Codes goods, Optional<KeyedAnswer<Recorded.Waiting>> keyed) {

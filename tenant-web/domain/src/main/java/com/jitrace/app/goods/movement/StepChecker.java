@@ -7,11 +7,11 @@ import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,8 +33,8 @@ class StepChecker {
     private final StepResolver resolver;
     private final StepJudge judge;
     private final Projector projector;
-    private final ReadModel model;
-    private final UnitLabels labels;
+    private final ReadModelQueries readModelQueries;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
     StepChecker(
@@ -42,14 +42,14 @@ class StepChecker {
             StepResolver resolver,
             StepJudge judge,
             Projector projector,
-            ReadModel model,
-            UnitLabels labels) {
+            ReadModelQueries readModelQueries,
+            UnitLabelRepository unitLabelRepository) {
         this.databases = databases;
         this.resolver = resolver;
         this.judge = judge;
         this.projector = projector;
-        this.model = model;
-        this.labels = labels;
+        this.readModelQueries = readModelQueries;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** Writes nothing, and checks no roles. Call it outside transactions. */
@@ -84,7 +84,7 @@ class StepChecker {
     }
 
     private long height(OrganisationId self) {
-        return databases.read(self, session -> model.cursor(session).height());
+        return databases.read(self, session -> readModelQueries.cursor(session).height());
     }
 
     private Draft decideAll(Draft draft) {
@@ -139,7 +139,7 @@ class StepChecker {
         return databases.read(draft.self, session -> {
             Map<String, String> numbers = new HashMap<>(draft.labels);
             UnaryOperator<String> label = unit ->
-                    numbers.computeIfAbsent(unit, id -> labels.sscc(session, id).orElse(id));
+                    numbers.computeIfAbsent(unit, id -> unitLabelRepository.sscc(session, id).orElse(id));
             draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));
             return new CheckedSteps(draft, draft.openedUnits.stream().map(label).toList());
         });

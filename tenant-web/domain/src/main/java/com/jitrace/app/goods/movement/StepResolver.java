@@ -5,7 +5,7 @@ import com.jitrace.app.goods.custody.WholeUnits;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemMap;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.EventTime;
@@ -16,7 +16,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
@@ -48,7 +48,7 @@ class StepResolver {
     private final Databases databases;
     private final SelectionResolver resolver;
     private final ExpectedGoodsReader reader;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final Clock clock;
     private final Ids ids;
     private final ShipmentSteps shipments;
@@ -58,7 +58,7 @@ class StepResolver {
             Databases databases,
             SelectionResolver resolver,
             ExpectedGoodsReader reader,
-            UnitLabels labels,
+            UnitLabelRepository unitLabelRepository,
             Clock clock,
             Ids ids,
             ShipmentSteps shipments) {
@@ -66,7 +66,7 @@ class StepResolver {
         this.databases = databases;
         this.resolver = resolver;
         this.reader = reader;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.clock = clock;
         this.ids = ids;
     }
@@ -90,7 +90,7 @@ class StepResolver {
         boolean neighbours = planned.stream()
                 .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
         return databases.read(self, session -> {
-            Map<String, String> units = labels.units(session, names);
+            Map<String, String> units = unitLabelRepository.units(session, names);
             ExpectedGoods goods =
                     reader.read(session, new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
             return new Draft(
@@ -98,7 +98,7 @@ class StepResolver {
                     planned,
                     goods,
                     units,
-                    labels.recentAmong(
+                    unitLabelRepository.recentAmong(
                             session, numbers.stream().filter(units::containsKey).toList()));
         });
     }
@@ -128,7 +128,7 @@ class StepResolver {
             case Action.PackStep business
             when business.name().isEmpty() -> Optional.of(new Refusal("", "packs.no-step"));
             case Action.Release release ->
-                release.lot().filter(lot -> !Lots.isLabel(lot)).map(lot -> new Refusal(lot, "capture.lot-form"));
+                release.lot().filter(lot -> !LotRepository.isLabel(lot)).map(lot -> new Refusal(lot, "capture.lot-form"));
             default -> Optional.empty();
         };
     }
@@ -197,7 +197,7 @@ class StepResolver {
         boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
         Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
         if (!exists && wanted != Action.Pack.Target.NEW) {
-            Optional<String> number = UnitLabels.numberIn(name);
+            Optional<String> number = UnitLabelRepository.numberIn(name);
             if (wanted == Action.Pack.Target.KNOWN || number.isEmpty()) {
                 one.refuseTarget(new Refusal(
                         name, number.isEmpty() && Sscc.isMeant(name) ? "capture.sscc-check" : "capture.unknown-unit"));

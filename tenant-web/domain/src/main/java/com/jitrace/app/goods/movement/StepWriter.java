@@ -2,14 +2,14 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.despatch.DespatchBook;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,19 +30,19 @@ import org.hibernate.Session;
 class StepWriter {
 
     private final Recording recording;
-    private final Lots lots;
-    private final UnitLabels labels;
+    private final LotRepository lotRepository;
+    private final UnitLabelRepository unitLabelRepository;
     private final StepPreparation preparation;
     private final ShipmentSteps shipments;
 
     @Inject
     StepWriter(
-            Recording recording, Lots lots, UnitLabels labels, StepPreparation preparation, ShipmentSteps shipments) {
+            Recording recording, LotRepository lotRepository, UnitLabelRepository unitLabelRepository, StepPreparation preparation, ShipmentSteps shipments) {
         this.shipments = shipments;
         this.preparation = preparation;
         this.recording = recording;
-        this.lots = lots;
-        this.labels = labels;
+        this.lotRepository = lotRepository;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
@@ -107,7 +107,7 @@ class StepWriter {
         checked.entries()
                 .forEach(entry -> entry.label()
                         .ifPresent(label -> numbers.put(entry.share().unit().orElseThrow(), label)));
-        labels.keepAll(session, numbers);
+        unitLabelRepository.keepAll(session, numbers);
         List<Long> rows = new ArrayList<>();
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
             rows.addAll(send(session, who, ofOneAct, advised, lotIds));
@@ -117,7 +117,7 @@ class StepWriter {
                         && entry.record() == entry.event().act())
                 .findFirst()
                 .flatMap(entry -> entry.share().unit())
-                .map(id -> new Recorded.Unit(id, labels.sscc(session, id).orElse(id)));
+                .map(id -> new Recorded.Unit(id, unitLabelRepository.sscc(session, id).orElse(id)));
         return new Recorded.Waiting(rows, checked.items(), unit, List.of(), checked.findings());
     }
 
@@ -161,18 +161,18 @@ class StepWriter {
         return entries;
     }
 
-    private Optional<Lots.Named> lot(Session session, PlannedEntry entry, Map<String, String> lotIds) {
+    private Optional<LotRepository.Named> lot(Session session, PlannedEntry entry, Map<String, String> lotIds) {
         if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDays days)) || label.isEmpty()) {
             return Optional.empty();
         }
         Set<String> product = entry.share().products();
         String key = Draft.lotKey(product, label.get());
-        Lots.Named lot = lotIds.containsKey(key)
-                ? new Lots.Named(lotIds.get(key), Optional.empty())
-                : lots.named(session, product.iterator().next(), label.get());
+        LotRepository.Named lot = lotIds.containsKey(key)
+                ? new LotRepository.Named(lotIds.get(key), Optional.empty())
+                : lotRepository.named(session, product.iterator().next(), label.get());
         lotIds.put(key, lot.id());
         if (entry.share().own()) {
-            lots.addDays(session, lot.id(), days);
+            lotRepository.addDays(session, lot.id(), days);
         }
         return Optional.of(lot);
     }

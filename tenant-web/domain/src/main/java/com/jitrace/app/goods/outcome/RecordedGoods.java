@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.outcome;
 
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -37,14 +37,14 @@ public class RecordedGoods {
 
     private final Databases databases;
     private final Outbox outbox;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
 
     @Inject
-    RecordedGoods(Databases databases, Outbox outbox, UnitLabels labels, CurrentUser user) {
+    RecordedGoods(Databases databases, Outbox outbox, UnitLabelRepository unitLabelRepository, CurrentUser user) {
         this.databases = databases;
         this.outbox = outbox;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.user = user;
     }
 
@@ -76,7 +76,7 @@ public class RecordedGoods {
         return new About(
                 units.stream()
                         .limit(UNITS_NAMED_MAX)
-                        .map(unit -> labels.sscc(session, unit).orElse(unit))
+                        .map(unit -> unitLabelRepository.sscc(session, unit).orElse(unit))
                         .toList(),
                 units.size(),
                 items.stream().map(BatchItems::batch).distinct().toList(),

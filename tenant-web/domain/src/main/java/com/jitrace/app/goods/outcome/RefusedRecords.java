@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.outcome;
 
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -54,14 +54,14 @@ public class RefusedRecords {
 
     private final Databases databases;
     private final Outbox outbox;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
 
     @Inject
-    RefusedRecords(Databases databases, Outbox outbox, UnitLabels labels, CurrentUser user) {
+    RefusedRecords(Databases databases, Outbox outbox, UnitLabelRepository unitLabelRepository, CurrentUser user) {
         this.databases = databases;
         this.outbox = outbox;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.user = user;
     }
 
@@ -112,7 +112,7 @@ public class RefusedRecords {
                 ? said
                 : new Said(
                         said.finding(),
-                        NamedGoods.unit(labels.sscc(session, said.goods().unit())
+                        NamedGoods.unit(unitLabelRepository.sscc(session, said.goods().unit())
                                 .orElse(said.goods().unit())),
                         said.some());
     }

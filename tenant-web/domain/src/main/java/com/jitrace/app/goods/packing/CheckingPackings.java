@@ -2,7 +2,7 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.step.Action;
@@ -45,7 +45,7 @@ class CheckingPackings {
     private final VisibleCodes visibleCodes;
     private final SelectionResolver resolver;
     private final RecordingMovements movements;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
     CheckingPackings(
@@ -53,8 +53,8 @@ class CheckingPackings {
             VisibleCodes visibleCodes,
             SelectionResolver resolver,
             RecordingMovements movements,
-            Lots lots) {
-        this.lots = lots;
+            LotRepository lotRepository) {
+        this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.resolver = resolver;
@@ -161,7 +161,7 @@ class CheckingPackings {
     private BitSet inLot(IssuedItem item, String label) {
         return unitOfWork.inDatabaseOf(item.brand(), session -> {
             BitSet items = new BitSet();
-            lots.find(session, item.productId(), label)
+            lotRepository.find(session, item.productId(), label)
                     .ifPresent(lot -> Sql.of(
                                     "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?",
                                     item.ref(),

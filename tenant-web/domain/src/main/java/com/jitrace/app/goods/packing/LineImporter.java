@@ -7,11 +7,11 @@ import com.jitrace.app.goods.fileimport.ReleaseColumns;
 import com.jitrace.app.goods.fileimport.StatedGoods;
 import com.jitrace.app.goods.fileimport.StatedLots;
 import com.jitrace.app.goods.fileimport.StepReport;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceOption;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -50,21 +50,21 @@ public class LineImporter implements Importer {
     private final UnitOfWork unitOfWork;
     private final CheckingPackings checking;
     private final RecordingMovements movements;
-    private final Lots lots;
-    private final UnitLabels labels;
+    private final LotRepository lotRepository;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
     LineImporter(
             UnitOfWork unitOfWork,
             CheckingPackings checking,
             RecordingMovements movements,
-            Lots lots,
-            UnitLabels labels) {
+            LotRepository lotRepository,
+            UnitLabelRepository unitLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.checking = checking;
         this.movements = movements;
-        this.lots = lots;
-        this.labels = labels;
+        this.lotRepository = lotRepository;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     @Override
@@ -105,10 +105,10 @@ public class LineImporter implements Importer {
             throw new UnreadableTable("movements.nothing");
         }
         Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
-        Map<String, String> before = unitOfWork.inOwnDatabase(session -> labels.units(session, cases));
+        Map<String, String> before = unitOfWork.inOwnDatabase(session -> unitLabelRepository.units(session, cases));
         Map<Code, IssuedItem> own =
                 checking.ownItems(items.stream().map(PackedItem::code).toList());
-        StatedLots stated = new StatedLots(unitOfWork, lots);
+        StatedLots stated = new StatedLots(unitOfWork, lotRepository);
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
                 .flatMap(issued -> stated.add(issued.productId(), item.release()))
                 .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
@@ -172,7 +172,7 @@ public class LineImporter implements Importer {
     private Optional<String> takenMeanwhile(Session session, Set<String> cases, Map<String, String> before) {
         Sql.of("INSERT INTO packing_file (id, content) VALUES ('turn', '') ON DUPLICATE KEY UPDATE id = id")
                 .execute(session);
-        return labels.units(session, cases).keySet().stream()
+        return unitLabelRepository.units(session, cases).keySet().stream()
                 .filter(number -> !before.containsKey(number))
                 .findFirst();
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -68,7 +68,7 @@ public class PackingByScans {
                 || setup.casesPerPallet() < 0
                 || setup.casesPerPallet() > Station.CASES_PER_PALLET_MAX) {
             return refused("line.sizes", Station.ITEMS_PER_CASE_MAX, Station.CASES_PER_PALLET_MAX);
-        } else if (!setup.lot().isEmpty() && !Lots.isLabel(setup.lot())) {
+        } else if (!setup.lot().isEmpty() && !LotRepository.isLabel(setup.lot())) {
             return refused("capture.lot-form");
         } else if (setup.numbered() && !numbers.isPossibleForAnyBrand()) {
             return refused("line.no-numbers");
@@ -221,8 +221,8 @@ public class PackingByScans {
         return station().map(step).orElseGet(() -> refused("line.not-started"));
     }
 
-    private StationRow row(Session session) {
-        return new StationRow(session, unitOfWork.user().accountId());
+    private PackingStationRepository row(Session session) {
+        return new PackingStationRepository(session, unitOfWork.user().accountId());
     }
 
     private static List<Refusal> refused(String code, Object... arguments) {

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.UnitNumber;
@@ -34,7 +34,7 @@ public record Station(
     public record Setup(
             int itemsPerCase, int casesPerPallet, boolean numbered, String lot, Optional<PlaceInput> where) {
         public Setup {
-            lot = Lots.tidy(lot);
+            lot = LotRepository.tidy(lot);
         }
     }
 

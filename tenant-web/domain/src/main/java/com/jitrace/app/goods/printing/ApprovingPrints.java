@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.code.HiddenCodeRanges;
+import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -55,7 +55,7 @@ class ApprovingPrints implements Decidable {
 
     @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        PrintOrderRows rows = new PrintOrderRows(session, decider.organisation(), clock.millis());
+        PrintOrderRepository rows = new PrintOrderRepository(session, decider.organisation(), clock.millis());
         PrintOrder order = rows.lock(request.content().text("order"));
         if (order.withdrawn()) {
             return new Hindered("print.decline-withdrawn", "");
@@ -63,10 +63,10 @@ class ApprovingPrints implements Decidable {
         return start(rows, order);
     }
 
-    Executed start(PrintOrderRows rows, PrintOrder order) {
+    Executed start(PrintOrderRepository rows, PrintOrder order) {
         if (order.hasHiddenCodes()) {
             List<Pieces.Stretch> items = order.items().stretches();
-            HiddenCodeRanges.add(
+            HiddenCodeRangeRepository.add(
                     rows.session(),
                     items.getFirst().ref(),
                     items.getFirst().span().first(),

@@ -49,7 +49,7 @@ class ApprovingTogether implements Decidable {
 
     @Override
     public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        PrintOrderRows rows = new PrintOrderRows(session, decider.organisation(), clock.millis());
+        PrintOrderRepository rows = new PrintOrderRepository(session, decider.organisation(), clock.millis());
         List<PrintOrder> orders = rows.lockApproved(request.id()).stream()
                 .filter(order -> !order.withdrawn())
                 .toList();

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.label.LabelProof;
 import com.jitrace.app.goods.label.ProofingLabels;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -146,7 +146,7 @@ public class CodeOrderImporter implements Importer {
         if (count < 0 || count > countMax) {
             check.fault(row.fault(QUANTITY, "order.count", countMax));
         }
-        String lot = Lots.tidy(row.text(LOT));
+        String lot = LotRepository.tidy(row.text(LOT));
         return product(row, check)
                 .map(product -> {
                     String preview = labels.map(

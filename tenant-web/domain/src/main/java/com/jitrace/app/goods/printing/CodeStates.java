@@ -3,7 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Movement;
@@ -19,19 +19,19 @@ import org.hibernate.Session;
 class CodeStates {
     private static final int PENDING_ROWS_MAX = 5_000;
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
 
     @Inject
-    CodeStates(ReadModel model, Outbox outbox) {
-        this.model = model;
+    CodeStates(ReadModelQueries readModelQueries, Outbox outbox) {
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
     }
 
     /** Those of a range with this status on the chain. */
     Pieces having(Session session, String ref, Run.Span span, String status) {
         return Pieces.of(
-                Run.within(model.runs(session, ref, span.first(), span.last()), span.first(), span.last()).stream()
+                Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last()).stream()
                         .filter(run -> run.state().status().equals(status))
                         .map(run -> new Pieces.Stretch(ref, run.span()))
                         .toList());

@@ -112,7 +112,7 @@ public class HandingOverPrints {
         });
     }
 
-    private Optional<Jobs.Readable> file(PrintOrderRows rows, PrintOrder order) {
+    private Optional<Jobs.Readable> file(PrintOrderRepository rows, PrintOrder order) {
         return jobs.secret(rows.session(), order.brand(), order.archive().job())
                 .filter(one -> Files.exists(one.file()));
     }

@@ -55,7 +55,7 @@ public class OrderingPrints {
     public List<Partners.Addressee> printers() {
         return unitOfWork.inOwnDatabase(session -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (?) ORDER BY name",
-                        PrintOrderRows.authorisedParties(unitOfWork.now()))
+                        PrintOrderRepository.authorisedParties(unitOfWork.now()))
                 .list(session, row -> new Partners.Addressee(row.getString(1), row.getString(2))));
     }
 
@@ -112,7 +112,7 @@ public class OrderingPrints {
             return PrintOutcome.refused(
                     "perFile", "print.per-file-bad", format.labelsPerFileMax, LabelArchive.FILES_MAX);
         }
-        PrintOrderRows rows = new PrintOrderRows(session, unitOfWork.user().organisation(), unitOfWork.now());
+        PrintOrderRepository rows = new PrintOrderRepository(session, unitOfWork.user().organisation(), unitOfWork.now());
         String id = unitOfWork.newId();
         CanonicalJson question = CanonicalJson.EMPTY
                 .with("count", items.count())
@@ -129,7 +129,7 @@ public class OrderingPrints {
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
-    private static Pieces orderedBefore(PrintOrderRows rows, String ref) {
+    private static Pieces orderedBefore(PrintOrderRepository rows, String ref) {
         return rows.where(Sql.of("o.ref = ? AND (o.withdrawn = 0 OR o.downloads > 0)", ref)).stream()
                 .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
                 .map(PrintOrder::items)

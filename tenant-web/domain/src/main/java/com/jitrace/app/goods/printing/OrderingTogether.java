@@ -129,7 +129,7 @@ class OrderingTogether {
         String approval = twoPersons
                 .ask(session, new Question(ApprovingTogether.KIND, String.valueOf(byBatch.size()), question))
                 .id();
-        PrintOrderRows rows = new PrintOrderRows(session, unitOfWork.user().organisation(), unitOfWork.now());
+        PrintOrderRepository rows = new PrintOrderRepository(session, unitOfWork.user().organisation(), unitOfWork.now());
         byBatch.forEach((ref, line) -> rows.insert(
                 unitOfWork.newId(),
                 new PrintRequest(

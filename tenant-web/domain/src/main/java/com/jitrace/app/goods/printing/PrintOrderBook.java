@@ -83,7 +83,7 @@ class PrintOrderBook {
                 !party.tenant().equals(party.organisation()),
                 "printer = ? AND job_id <> '' AND printer IN (?)",
                 party.id(),
-                PrintOrderRows.authorisedParties(unitOfWork.now()));
+                PrintOrderRepository.authorisedParties(unitOfWork.now()));
         return unitOfWork.readDatabaseOf(
                 party.tenant(),
                 session -> Sql.of(
@@ -115,23 +115,23 @@ class PrintOrderBook {
     }
 
     /** Runs a step with the locked order, in a transaction on its brand's database. */
-    <T> PrintOutcome<T> change(String id, BiFunction<PrintOrderRows, PrintOrder, PrintOutcome<T>> step) {
+    <T> PrintOutcome<T> change(String id, BiFunction<PrintOrderRepository, PrintOrder, PrintOutcome<T>> step) {
         return find(id).map(order -> at(order.brand(), rows -> step.apply(rows, rows.lock(order.id()))))
                 .orElseGet(PrintOutcome.Unknown::new);
     }
 
     /** The same for a step of the brand, because a printer can be a brand too. */
-    <T> PrintOutcome<T> changeOwn(String id, BiFunction<PrintOrderRows, PrintOrder, PrintOutcome<T>> step) {
+    <T> PrintOutcome<T> changeOwn(String id, BiFunction<PrintOrderRepository, PrintOrder, PrintOutcome<T>> step) {
         return change(id, (rows, order) -> isOwn(order) ? step.apply(rows, order) : new PrintOutcome.Unknown<>());
     }
 
-    <T> T at(OrganisationId brand, Function<PrintOrderRows, T> work) {
+    <T> T at(OrganisationId brand, Function<PrintOrderRepository, T> work) {
         return unitOfWork.inDatabaseOf(
-                brand, session -> work.apply(new PrintOrderRows(session, brand, unitOfWork.now())));
+                brand, session -> work.apply(new PrintOrderRepository(session, brand, unitOfWork.now())));
     }
 
     /** Publishes a step, and returns the order as it is now. */
-    PrintOutcome<PrintOrder> publish(PrintOrderRows rows, PrintOrder order, PrintOrder.PrintState state) {
+    PrintOutcome<PrintOrder> publish(PrintOrderRepository rows, PrintOrder order, PrintOrder.PrintState state) {
         events.publish(
                 rows.session(),
                 new PrintOrderChanged(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));

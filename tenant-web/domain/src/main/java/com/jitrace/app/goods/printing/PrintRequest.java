@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record PrintRequest(
 
     public PrintRequest {
         ref = Sql.ascii(ref.strip().toUpperCase(Locale.ROOT));
-        lot = Lots.tidy(lot);
+        lot = LotRepository.tidy(lot);
         note = note.strip();
     }
 

@@ -49,7 +49,7 @@ public class ReportingPrints {
         return book.change(id, (rows, order) -> report(rows, order, printed, lines));
     }
 
-    private PrintOutcome<PrintOrder> report(PrintOrderRows rows, PrintOrder order, int printed, List<String> lines) {
+    private PrintOutcome<PrintOrder> report(PrintOrderRepository rows, PrintOrder order, int printed, List<String> lines) {
         List<String> entries = WasteList.entries(lines);
         if (!takesReport(order)) {
             return PrintOutcome.refused("", "print.no-report");
@@ -80,7 +80,7 @@ public class ReportingPrints {
         return order.takesReport() && (!order.withdrawn() || book.isOwn(order));
     }
 
-    Function<Code, OptionalInt> codesOf(PrintOrderRows rows, PrintOrder order) {
+    Function<Code, OptionalInt> codesOf(PrintOrderRepository rows, PrintOrder order) {
         return codeLookup.indexes(rows.session(), order.brand(), order.ref());
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -107,12 +107,12 @@ public class AssemblyRecorder {
     }
 
     private final Recording recording;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
-    AssemblyRecorder(Recording recording, Lots lots) {
+    AssemblyRecorder(Recording recording, LotRepository lotRepository) {
         this.recording = recording;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
     }
 
     /**
@@ -169,10 +169,10 @@ public class AssemblyRecorder {
     public Recorded countLabelled(
             Session session, SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
         return recording.write(session, who, recording.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
-            Lots.Named named = lots.named(session, share.products().iterator().next(), label);
+            LotRepository.Named named = lotRepository.named(session, share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();
             named.opening().ifPresent(all::add);
-            lots.addDays(session, named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
+            lotRepository.addDays(session, named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
             all.add(stock(named.id(), flow, details));
             return all;
         });

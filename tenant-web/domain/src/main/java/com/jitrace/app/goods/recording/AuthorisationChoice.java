@@ -6,7 +6,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Reason;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,14 +30,14 @@ public class AuthorisationChoice {
     private static final QueryCache.Query<List<CertifiedAuthorisation>> ALL =
             new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final Clock clock;
 
     @Inject
-    AuthorisationChoice(ReadModel model, QueryCache cache, Clock clock) {
+    AuthorisationChoice(ReadModelQueries readModelQueries, QueryCache cache, Clock clock) {
         this.cache = cache;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
@@ -48,7 +48,7 @@ public class AuthorisationChoice {
         return cache.ifPresent(session, ALL, List.of())
                 .flatMap(all -> authorisation(all, party, scope))
                 .filter(cached -> fit(cached, scope) == MISFITS.size())
-                .or(() -> authorisation(model.authorisations(session), party, scope));
+                .or(() -> authorisation(readModelQueries.authorisations(session), party, scope));
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
@@ -59,7 +59,7 @@ public class AuthorisationChoice {
     Optional<Refusal> refusal(
             Session session, Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
-                cache.get(session, ALL, List.of(), () -> List.copyOf(model.authorisations(session))),
+                cache.get(session, ALL, List.of(), () -> List.copyOf(readModelQueries.authorisations(session))),
                 partner.id(),
                 new RequiredScope(act, products, where, clock.millis()));
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -19,23 +19,23 @@ public class LastPlaces {
     private final Databases databases;
     private final CurrentUser user;
 
-    private final Sites sites;
+    private final SiteQueries siteQueries;
 
     @Inject
-    LastPlaces(Databases databases, CurrentUser user, Sites sites) {
-        this.sites = sites;
+    LastPlaces(Databases databases, CurrentUser user, SiteQueries siteQueries) {
+        this.siteQueries = siteQueries;
         this.databases = databases;
         this.user = user;
     }
 
     /** The place of the site at which the person works. */
     public Optional<PlaceInput> ofOwnSite() {
-        return sites.of(user.required()).map(this::place);
+        return siteQueries.of(user.required()).map(this::place);
     }
 
     /** The place of one of the organisation's open sites, by its id or GLN. */
     public Optional<PlaceInput> ofSite(String named) {
-        return sites.open(user.required().organisation(), named).map(this::place);
+        return siteQueries.open(user.required().organisation(), named).map(this::place);
     }
 
     /** Sites with the same GLN are one place: the organisation's own entry goes first, and else each brand's counts for its goods. */
@@ -44,10 +44,10 @@ public class LastPlaces {
         String named = listed.gln().isEmpty() ? listed.id() : listed.gln();
         Site site = listed.editable()
                 ? listed
-                : sites.open(self, named).filter(Site::editable).orElse(listed);
+                : siteQueries.open(self, named).filter(Site::editable).orElse(listed);
         Map<OrganisationId, PlaceInput> byBrand = new HashMap<>();
         if (!site.editable()) {
-            sites.byBrand(self, named).forEach((brand, its) -> byBrand.put(brand, PlaceInput.of(its)));
+            siteQueries.byBrand(self, named).forEach((brand, its) -> byBrand.put(brand, PlaceInput.of(its)));
         }
         return new PlaceInput(site.region(), site.city(), byBrand);
     }

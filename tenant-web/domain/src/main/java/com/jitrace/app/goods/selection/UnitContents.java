@@ -2,7 +2,7 @@ package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -26,7 +26,7 @@ class UnitContents {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final ExpectedGoodsReader reader;
     private final Projector projector;
 
@@ -34,12 +34,12 @@ class UnitContents {
     UnitContents(
             Databases databases,
             Organisations organisations,
-            UnitLabels labels,
+            UnitLabelRepository unitLabelRepository,
             ExpectedGoodsReader reader,
             Projector projector) {
         this.databases = databases;
         this.organisations = organisations;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.reader = reader;
         this.projector = projector;
     }
@@ -52,7 +52,7 @@ class UnitContents {
 
     /** The contents of units by the id or SSCC that was given; unknown ones are left out. */
     Map<String, Content> of(OrganisationId self, Collection<String> named) {
-        Map<String, String> ids = databases.read(self, session -> labels.units(session, named));
+        Map<String, String> ids = databases.read(self, session -> unitLabelRepository.units(session, named));
         Map<String, Content> contents = new LinkedHashMap<>();
         if (!ids.isEmpty()) {
             ExpectedGoods goods = read(self, ids.values());

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -32,13 +32,13 @@ import java.util.Set;
 public class VisibleCodes {
     private final CodeLookup codeLookup;
     private final Organisations organisations;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final Databases databases;
 
     @Inject
-    VisibleCodes(CodeLookup codeLookup, Organisations organisations, UnitLabels labels, Databases databases) {
+    VisibleCodes(CodeLookup codeLookup, Organisations organisations, UnitLabelRepository unitLabelRepository, Databases databases) {
         this.databases = databases;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.codeLookup = codeLookup;
         this.organisations = organisations;
     }
@@ -77,7 +77,7 @@ public class VisibleCodes {
             }
         }
         if (!others.isEmpty()) {
-            plain.putAll(databases.read(self, session -> labels.units(session, others)));
+            plain.putAll(databases.read(self, session -> unitLabelRepository.units(session, others)));
         }
         return plain;
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.supplied;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -14,12 +14,12 @@ import org.hibernate.Session;
 @Dependent
 public class SupplyLinkRepository {
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    SupplyLinkRepository(Session session, ReadModel model) {
+    SupplyLinkRepository(Session session, ReadModelQueries readModelQueries) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The batches of a product from which this party has supplied items, unless that was voided. */
@@ -27,7 +27,7 @@ public class SupplyLinkRepository {
         return Sql.of("SELECT DISTINCT ref FROM supply_link WHERE party = ? AND voided_at = 0", party)
                 .texts(session)
                 .stream()
-                .filter(ref -> model.batch(session, ref)
+                .filter(ref -> readModelQueries.batch(session, ref)
                         .filter(batch -> batch.productId().equals(productId))
                         .isPresent())
                 .toList();

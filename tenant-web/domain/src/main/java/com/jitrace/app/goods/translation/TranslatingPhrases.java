@@ -54,7 +54,7 @@ public class TranslatingPhrases {
             return List.of();
         }
         return unitOfWork.inOwnDatabase(session -> {
-            BrandPhrases.store(session, List.of(phrase));
+            BrandPhraseRepository.store(session, List.of(phrase));
             return List.of();
         });
     }

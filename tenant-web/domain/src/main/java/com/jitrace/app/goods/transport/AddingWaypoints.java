@@ -27,22 +27,22 @@ public class AddingWaypoints {
     }
 
     private final UnitOfWork unitOfWork;
-    private final TransportAccess access;
+    private final VisibleTransportQueries visibleTransportQueries;
     private final ArrangingTransports arranging;
     private final WaypointWriter writer;
 
     @Inject
     AddingWaypoints(
-            UnitOfWork unitOfWork, TransportAccess access, ArrangingTransports arranging, WaypointWriter writer) {
+            UnitOfWork unitOfWork, VisibleTransportQueries visibleTransportQueries, ArrangingTransports arranging, WaypointWriter writer) {
         this.unitOfWork = unitOfWork;
-        this.access = access;
+        this.visibleTransportQueries = visibleTransportQueries;
         this.arranging = arranging;
         this.writer = writer;
     }
 
     /** Empty when this organisation has no such transport. */
     public Optional<AddedWaypoints> add(String id, List<ReportedPosition> positions, Waypoint.WaypointSource source) {
-        return access.find(id).flatMap(found -> write(found, positions, source));
+        return visibleTransportQueries.find(id).flatMap(found -> write(found, positions, source));
     }
 
     /** Adds them to each transport that carries the load. If there is none, the load's shipments become one. */
@@ -52,12 +52,12 @@ public class AddingWaypoints {
                 "ends_at >= ? AND (tracking_number IN (?) OR ?)",
                 positions.stream().mapToLong(ReportedPosition::at).reduce(unitOfWork.now(), Math::min),
                 load.trackingNumbers(),
-                TransportRows.carrying(load.items(), load.units()));
-        List<VisibleTransport> found = access.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
+                TransportRepository.carrying(load.items(), load.units()));
+        List<VisibleTransport> found = visibleTransportQueries.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
         if (found.isEmpty()
                 && !(load.items().isEmpty() && load.units().isEmpty())
                 && arranging.open(load::isIn, Forwarding.UNKNOWN) instanceof ListOutcome.Stored) {
-            found = access.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
+            found = visibleTransportQueries.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
         }
         return found.stream()
                 .flatMap(one -> write(one, positions, source).stream())
@@ -68,7 +68,7 @@ public class AddingWaypoints {
             VisibleTransport found, List<ReportedPosition> positions, Waypoint.WaypointSource source) {
         return unitOfWork.inDatabaseOf(
                 found.brand(),
-                session -> new TransportRows(session)
+                session -> new TransportRepository(session)
                         .lock(found.transport().id())
                         .map(transport -> writer.write(session, transport, positions, source, found.party())));
     }

@@ -68,7 +68,7 @@ class AnchoringWaypoints implements Chore {
         for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
             List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
             unitOfWork.inDatabaseOf(brand, session -> {
-                new LegRows(session).seal(some, unitOfWork::newId, now);
+                new TransportLegRepository(session).seal(some, unitOfWork::newId, now);
                 return true;
             });
         }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ArrangingTransports {
     private final UnitOfWork unitOfWork;
-    private final TransportAccess access;
+    private final VisibleTransportQueries visibleTransportQueries;
     private final OpenShipments shipments;
     private final Partners partners;
     private final Events events;
@@ -37,14 +37,14 @@ public class ArrangingTransports {
     @Inject
     ArrangingTransports(
             UnitOfWork unitOfWork,
-            TransportAccess access,
+            VisibleTransportQueries visibleTransportQueries,
             OpenShipments shipments,
             Partners partners,
             Events events,
             SecurityLog log) {
         this.log = log;
         this.unitOfWork = unitOfWork;
-        this.access = access;
+        this.visibleTransportQueries = visibleTransportQueries;
         this.shipments = shipments;
         this.partners = partners;
         this.events = events;
@@ -52,7 +52,7 @@ public class ArrangingTransports {
 
     /** Newest first. */
     public List<OpenShipment> openShipments() {
-        return access.ownParties().stream()
+        return visibleTransportQueries.ownParties().stream()
                 .flatMap(party -> shipments.of(party).shipments().stream())
                 .sorted(Comparator.comparingLong(OpenShipment::id).reversed())
                 .toList();
@@ -67,7 +67,7 @@ public class ArrangingTransports {
     public ListOutcome open(Predicate<OpenShipment> chosen, Forwarding typed) {
         return withChecked(typed, Optional.empty(), forwarding -> {
             List<String> ids = new ArrayList<>();
-            for (Party party : access.ownParties()) {
+            for (Party party : visibleTransportQueries.ownParties()) {
                 OpenShipments.Found found = shipments.of(party);
                 found.shipments().stream()
                         .filter(chosen)
@@ -85,9 +85,9 @@ public class ArrangingTransports {
     private Optional<String> store(Party opener, List<OpenShipment> together, long lastLeaf, Forwarding forwarding) {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
-        access.announce(id, brand, forwarding.partner());
+        visibleTransportQueries.announce(id, brand, forwarding.partner());
         return unitOfWork.inDatabaseOf(brand, session -> {
-            TransportRows rows = new TransportRows(session);
+            TransportRepository rows = new TransportRepository(session);
             if (!rows.insert(id, together, opener.id(), lastLeaf, unitOfWork.now())) {
                 return Optional.empty();
             }
@@ -115,9 +115,9 @@ public class ArrangingTransports {
     private ListOutcome change(VisibleTransport found, Forwarding wanted) {
         String id = found.transport().id();
         requireRight(found, found.transport(), wanted);
-        access.announce(id, found.brand(), wanted.partner());
+        visibleTransportQueries.announce(id, found.brand(), wanted.partner());
         return unitOfWork.inDatabaseOf(found.brand(), session -> {
-            TransportRows rows = new TransportRows(session);
+            TransportRepository rows = new TransportRepository(session);
             Transport before = rows.lock(id).orElseThrow();
             // the opener may have changed it meanwhile
             requireRight(found, before, wanted);
@@ -158,12 +158,12 @@ public class ArrangingTransports {
 
     /** For a receiver that records no receipt. False when this organisation has no such transport. */
     public boolean end(String id) {
-        Optional<VisibleTransport> visible = access.find(id);
+        Optional<VisibleTransport> visible = visibleTransportQueries.find(id);
         if (visible.filter(found -> !found.ownsWatch()).isPresent()) {
             throw new NotAllowed("only its opener or brand ends a transport");
         }
         return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), session -> {
-                    TransportRows rows = new TransportRows(session);
+                    TransportRepository rows = new TransportRepository(session);
                     if (rows.lock(id).orElseThrow().endsAt() > unitOfWork.now()) {
                         rows.end(id, unitOfWork.now());
                         log.recordAtBrand(
@@ -175,7 +175,7 @@ public class ArrangingTransports {
     }
 
     private Optional<VisibleTransport> arranged(String id) {
-        Optional<VisibleTransport> found = access.find(id);
+        Optional<VisibleTransport> found = visibleTransportQueries.find(id);
         if (found.filter(VisibleTransport::asForwarder).isPresent()) {
             throw new NotAllowed("only its sender, receiver or brand changes a transport");
         }

@@ -32,7 +32,7 @@ public class DriverLinks {
     public record DriverLink(SecretText url, long expires) {}
 
     private final UnitOfWork unitOfWork;
-    private final TransportAccess access;
+    private final VisibleTransportQueries visibleTransportQueries;
     private final Partnerships partnerships;
     private final WaypointWriter writer;
     private final BaseUrl base;
@@ -41,13 +41,13 @@ public class DriverLinks {
     @Inject
     DriverLinks(
             UnitOfWork unitOfWork,
-            TransportAccess access,
+            VisibleTransportQueries visibleTransportQueries,
             Partnerships partnerships,
             WaypointWriter writer,
             BaseUrl base,
             RandomGenerator random) {
         this.unitOfWork = unitOfWork;
-        this.access = access;
+        this.visibleTransportQueries = visibleTransportQueries;
         this.partnerships = partnerships;
         this.writer = writer;
         this.base = base;
@@ -57,17 +57,17 @@ public class DriverLinks {
     /** Replaces the transport's earlier link. Empty unless this organisation has such a transport on its way. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Optional<DriverLink> create(String id) {
-        return access.find(id)
+        return visibleTransportQueries.find(id)
                 .filter(found -> found.transport().endsAt() > unitOfWork.now())
                 .map(found -> {
                     if (wouldSilenceAnother(found)) {
                         throw new NotAllowed("only its opener, brand or forwarder replaces the link of another party");
                     }
-                    Grantor maker = access.linkMaker();
+                    Grantor maker = visibleTransportQueries.linkMaker();
                     String token = found.transport().id() + found.party() + Secrets.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
                     return unitOfWork.inDatabaseOf(found.brand(), session -> {
-                        new TransportRows(session)
+                        new TransportRepository(session)
                                 .set(
                                         id,
                                         "token_hash = ?, link_party = ?, link_until = ?, ?",
@@ -86,7 +86,7 @@ public class DriverLinks {
         return !found.ownsWatch()
                 && !found.asForwarder()
                 && !present.equals(found.party())
-                && access.hasLink(found.brand(), found.transport().id())
+                && visibleTransportQueries.hasLink(found.brand(), found.transport().id())
                 && partnerships.states(List.of(present)).apply(present) != PartnershipState.ENDED;
     }
 
@@ -104,12 +104,12 @@ public class DriverLinks {
                 Secrets.sha256(token),
                 now,
                 now - Transport.LATE_POINTS_WITHIN.toMillis());
-        return access.brandOf(parts.group(1))
+        return visibleTransportQueries.brandOf(parts.group(1))
                 .filter(brand -> partnerships.states(List.of(party)).apply(party) != PartnershipState.ENDED)
-                .filter(brand -> access.hasLink(brand, parts.group(1)))
+                .filter(brand -> visibleTransportQueries.hasLink(brand, parts.group(1)))
                 .flatMap(brand -> unitOfWork.inDatabaseOf(
                         brand,
-                        session -> new TransportRows(session)
+                        session -> new TransportRepository(session)
                                 .where(opened).stream()
                                         .findFirst()
                                         .map(transport -> writer.write(

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.EventRows;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -77,7 +77,7 @@ class FollowingTransports implements Subscriber {
                         SELECT DISTINCT t.id FROM (?) e
                         JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
                         JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
-                        Holdings.itemsOfEntries(entries.stream()
+                        StockQueries.itemsOfEntries(entries.stream()
                                 .map(event -> event.as(EntryCertified.class).entry())
                                 .toList()),
                         clock.millis())::texts);
@@ -89,14 +89,14 @@ class FollowingTransports implements Subscriber {
                 ? List.of(event.as(TransportChanged.class).transport())
                 : carrying(organisation, List.of(event));
         touched.forEach(id -> databases.of(organisation, session -> {
-            new TransportRows(session).lock(id).ifPresent(transport -> review(session, transport));
+            new TransportRepository(session).lock(id).ifPresent(transport -> review(session, transport));
             return true;
         }));
         return Result.DONE;
     }
 
     private void review(Session session, Transport transport) {
-        TransportRows rows = new TransportRows(session);
+        TransportRepository rows = new TransportRepository(session);
         Progress progress = progress(session, transport);
         int receiptKm = progress.firstReceipt()
                 .map(receipt -> distanceKm(session, transport, receipt))
@@ -124,14 +124,14 @@ class FollowingTransports implements Subscriber {
     }
 
     private static Progress progress(Session session, Transport transport) {
-        Pieces left = TransportItems.pieces(new TransportRows(session).items(transport.id()));
+        Pieces left = TransportItems.pieces(new TransportRepository(session).items(transport.id()));
         List<ItemEvent> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
                         Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())))
                 .entrySet()
                 .stream()
                 .flatMap(
-                        batch -> new EventRows(session).near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
+                        batch -> new ItemEventRepository(session).near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
                 .filter(step -> step.leafIndex() > transport.sinceLeaf() && ENDING_ACTS.contains(step.act()))
                 .sorted(Comparator.comparingLong(ItemEvent::leafIndex))
                 .toList();
@@ -150,7 +150,7 @@ class FollowingTransports implements Subscriber {
 
     private static int distanceKm(Session session, Transport transport, ItemEvent receipt) {
         return ImplausibleTravel.distanceKm(
-                new WaypointRows(session, transport.id())
+                new WaypointRepository(session, transport.id())
                         .thinned(transport, COMPARED_POINTS_MAX).stream()
                                 .map(Waypoint::fix)
                                 .toList(),

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 
 /**
  * Who carries a transport; each text may be "".
@@ -13,7 +13,7 @@ public record Forwarding(String partner, String name, String trackingNumber, boo
     static final int CHARACTERS_MAX = 80;
 
     public Forwarding {
-        name = Lots.tidy(name);
-        trackingNumber = Lots.tidy(trackingNumber);
+        name = LotRepository.tidy(name);
+        trackingNumber = LotRepository.tidy(trackingNumber);
     }
 }

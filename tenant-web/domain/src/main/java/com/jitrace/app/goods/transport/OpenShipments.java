@@ -1,16 +1,16 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.despatch.DespatchRows;
-import com.jitrace.app.goods.unit.UnitLabels;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.goods.despatch.DespatchRepository;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.EventRows;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -50,21 +50,21 @@ class OpenShipments {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Projector projector;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    OpenShipments(UnitOfWork unitOfWork, Organisations organisations, Projector projector, UnitLabels labels) {
+    OpenShipments(UnitOfWork unitOfWork, Organisations organisations, Projector projector, UnitLabelRepository unitLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.projector = projector;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     Found of(Party party) {
         OrganisationId brand = party.tenant();
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
-        long lastLeaf = unitOfWork.readDatabaseOf(brand, session -> new EventRows(session).lastLeaf());
+        long lastLeaf = unitOfWork.readDatabaseOf(brand, session -> new ItemEventRepository(session).lastLeaf());
         Map<List<String>, List<Left>> byRoute =
                 unitOfWork.readDatabaseOf(brand, session -> onTheWay(session, party, lastLeaf)).stream()
                         .collect(Collectors.groupingBy(left ->
@@ -81,12 +81,12 @@ class OpenShipments {
         List<Shipped> rows = Sql.of(
                         "SELECT s.*, EXISTS (SELECT 1 FROM transport_item i WHERE i.leaf_index = s.leaf_index) AS taken FROM (?) s"
                                 + " WHERE s.leaf_index <= ? ORDER BY s.leaf_index DESC LIMIT ?",
-                        Holdings.shipmentsSince(unitOfWork.now() - Transport.OPEN_MAX.toMillis()),
+                        StockQueries.shipmentsSince(unitOfWork.now() - Transport.OPEN_MAX.toMillis()),
                         lastLeaf,
                         RANGES_MAX)
                 .list(session, Shipped.class);
         Map<String, BitSet> moving = new HashMap<>();
-        Holdings.runsOnTheWay(rows.stream().map(Shipped::ref).distinct().toList())
+        StockQueries.runsOnTheWay(rows.stream().map(Shipped::ref).distinct().toList())
                 .list(session, Moving.class)
                 .forEach(run -> moving.computeIfAbsent(run.ref() + run.addressee(), key -> new BitSet())
                         .set(run.firstIndex(), run.lastIndex() + 1));
@@ -112,7 +112,7 @@ class OpenShipments {
         String sender = name(party.tenant(), any.author());
         String receiver = name(party.tenant(), any.toParty());
         return unitOfWork.readDatabaseOf(party.organisation(), session -> {
-            Map<String, String> numbers = new DespatchRows(session)
+            Map<String, String> numbers = new DespatchRepository(session)
                     .numbersOf(route.stream()
                             .map(left -> left.shipped().entry())
                             .distinct()
@@ -125,7 +125,7 @@ class OpenShipments {
                     left.last(),
                     units.computeIfAbsent(
                             left.shipped().viaUnit(),
-                            unit -> labels.sscc(session, unit).orElse("")));
+                            unit -> unitLabelRepository.sscc(session, unit).orElse("")));
             return route.stream()
                     .collect(Collectors.groupingBy(left -> numbers.getOrDefault(
                             left.shipped().entry(),
@@ -147,7 +147,7 @@ class OpenShipments {
 
     private String name(OrganisationId brand, String party) {
         return unitOfWork
-                .readDatabaseOf(brand, session -> new PartnerRows(session).name(party))
+                .readDatabaseOf(brand, session -> new PartnershipRepository(session).name(party))
                 .orElseGet(() -> organisations.find(brand).orElseThrow().name());
     }
 }

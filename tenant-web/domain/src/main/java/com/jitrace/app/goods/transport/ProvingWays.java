@@ -24,18 +24,18 @@ public class ProvingWays {
     public record WayProof(Set<Long> leaves, Map<String, byte[]> documents) {}
 
     private final UnitOfWork unitOfWork;
-    private final TransportAccess access;
+    private final VisibleTransportQueries visibleTransportQueries;
 
     @Inject
-    ProvingWays(UnitOfWork unitOfWork, TransportAccess access) {
+    ProvingWays(UnitOfWork unitOfWork, VisibleTransportQueries visibleTransportQueries) {
         this.unitOfWork = unitOfWork;
-        this.access = access;
+        this.visibleTransportQueries = visibleTransportQueries;
     }
 
     /** Empty when there are too many. Call it outside transactions. */
     public Optional<WayProof> of(Pieces items) {
         List<VisibleTransport> found =
-                access.where(TransportRows.carrying(items, List.of()), Integer.MAX_VALUE).stream()
+                visibleTransportQueries.where(TransportRepository.carrying(items, List.of()), Integer.MAX_VALUE).stream()
                         .filter(one -> !one.asForwarder())
                         .toList();
         if (found.stream().mapToLong(one -> one.transport().points()).sum() > POINTS_MAX) {
@@ -45,7 +45,7 @@ public class ProvingWays {
         for (VisibleTransport one : found) {
             WayProof proof = unitOfWork.readDatabaseOf(
                     one.brand(),
-                    session -> new LegRows(session).proof(one.transport().id()));
+                    session -> new TransportLegRepository(session).proof(one.transport().id()));
             all.leaves().addAll(proof.leaves());
             all.documents().putAll(proof.documents());
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
@@ -21,14 +21,14 @@ class TransportNotifications {
                         TransportJudged.TYPE,
                         TransportJudged.class,
                         (brand, judged) -> databases
-                                .read(brand, session -> new TransportRows(session).find(judged.transport()))
+                                .read(brand, session -> new TransportRepository(session).find(judged.transport()))
                                 .flatMap(transport -> new Addressees.InOrganisations(
                                                 organisations
                                                         .partyById(transport.receiver())
                                                         .map(Party::organisation)
                                                         .stream()
                                                         .toList(),
-                                                ListingDespatches.TRADERS)
+                                                DespatchQueries.TRADERS)
                                         .get("transport.implausible", transport.title(), Transport.page(transport.id()))
                                         .onlyIf(judged.first())));
     }

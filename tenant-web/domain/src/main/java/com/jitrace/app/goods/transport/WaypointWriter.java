@@ -91,7 +91,7 @@ class WaypointWriter {
     private static NavigableMap<Long, Fix> known(Session session, Transport transport, long from, long until) {
         Stream<Fix> near = from >= transport.lastAt()
                 ? transport.last().stream()
-                : new WaypointRows(session, transport.id())
+                : new WaypointRepository(session, transport.id())
                         .around(from, until).stream().map(Waypoint::fix);
         return new TreeMap<>(near.collect(Collectors.toMap(WaypointWriter::minute, fix -> fix)));
     }
@@ -109,7 +109,7 @@ class WaypointWriter {
     }
 
     private void store(Session session, Transport transport, List<Waypoint> added, long now) {
-        new WaypointRows(session, transport.id()).insert(added);
+        new WaypointRepository(session, transport.id()).insert(added);
         Waypoint last = added.getLast();
         int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
         Sql position = last.takenAt() < transport.lastAt()
@@ -120,7 +120,7 @@ class WaypointWriter {
                         last.latitude(),
                         last.longitude(),
                         last.accuracy());
-        new TransportRows(session)
+        new TransportRepository(session)
                 .set(
                         transport.id(),
                         "points = ?, jump_km = ?, seal_due = IF(seal_due = 0, ?, seal_due) ?",

@@ -15,11 +15,11 @@ import java.util.Map;
 /** Copies the labels of shipped units to the addressee before the shipment can reach the chain, so that a crash cannot lose them. */
 @ApplicationScoped
 public class DeliveringLabels implements PreSubmitDelivery {
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    DeliveringLabels(UnitLabels labels) {
-        this.labels = labels;
+    DeliveringLabels(UnitLabelRepository unitLabelRepository) {
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     @Override
@@ -37,6 +37,6 @@ public class DeliveringLabels implements PreSubmitDelivery {
                         .add(unit.unit());
             }
         }
-        unitsByAddressee.forEach((to, units) -> labels.copy(from, units, to));
+        unitsByAddressee.forEach((to, units) -> unitLabelRepository.copy(from, units, to));
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,14 +24,14 @@ class JoinedPartnerLabelListener implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
     private final Outbox outbox;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    JoinedPartnerLabelListener(Databases databases, Organisations organisations, Outbox outbox, UnitLabels labels) {
+    JoinedPartnerLabelListener(Databases databases, Organisations organisations, Outbox outbox, UnitLabelRepository unitLabelRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     @Override
@@ -53,12 +53,12 @@ class JoinedPartnerLabelListener implements Subscriber {
                         .flatMap(row -> row.statements().stream())
                         .anyMatch(statement ->
                                 statement instanceof Ship ship && ship.to().equals(party));
-        databases.read(brand, session -> new Units(session).onTheWayTo(party)).stream()
+        databases.read(brand, session -> new UnitRepository(session).onTheWayTo(party)).stream()
                 .collect(Collectors.groupingBy(
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
                 .forEach((sender, units) -> organisations
                         .partyById(sender)
-                        .ifPresent(from -> labels.copy(from.organisation(), units, party)));
+                        .ifPresent(from -> unitLabelRepository.copy(from.organisation(), units, party)));
         return pending ? Result.TRY_LATER : Result.DONE;
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Pack;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public record ShippedContents(List<String> units, List<BatchItems> furtherItems)
                     .toList();
             packings.forEach(one -> items.addAll(one.contents().items()));
             level = Stream.concat(
-                            new Units(session).insideAny(level).stream().map(PackedUnit::id),
+                            new UnitRepository(session).insideAny(level).stream().map(PackedUnit::id),
                             packings.stream().flatMap(one -> one.contents().units().stream()))
                     .filter(units::add)
                     .toList();

@@ -18,7 +18,7 @@ class CustomerNotifications {
         return new Notifier("customer-notifications", notifying).on(CustomerNews.TYPE, CustomerNews.class, news -> {
             Addressees to = news.forOperators()
                     ? new Addressees.InOrganisations(
-                            databases.readControl(CustomerRows::operators), Set.of(Role.OPERATOR))
+                            databases.readControl(CustomerStateRepository::operators), Set.of(Role.OPERATOR))
                     : Addressees.roles(Role.BRAND_ADMIN);
             return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
         });

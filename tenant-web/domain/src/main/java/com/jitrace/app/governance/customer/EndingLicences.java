@@ -34,12 +34,12 @@ public class EndingLicences {
         long now = clock.millis();
         Map<String, Long> endByParty = new HashMap<>();
         Sql ends = Sql.of("SELECT brand, MAX(until_time) FROM rm_licence GROUP BY brand");
-        for (OrganisationId operators : databases.readControl(CustomerRows::operators)) {
+        for (OrganisationId operators : databases.readControl(CustomerStateRepository::operators)) {
             databases
                     .withoutCountingAsUse(() -> databases.read(operators, ends::sums))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
-        return databases.readControl(CustomerRows::brands).stream()
+        return databases.readControl(CustomerStateRepository::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> {
                     long until = endByParty.getOrDefault(brand.party(), Long.MAX_VALUE);

@@ -45,7 +45,7 @@ public class ReadingCustomers {
 
     /** The brands that have not left, by name. */
     public List<CustomerAccount> all() {
-        return databases.withoutCountingAsUse(() -> databases.readControl(CustomerRows::brands).stream()
+        return databases.withoutCountingAsUse(() -> databases.readControl(CustomerStateRepository::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> read(brand.id(), brand.name()))
                 .toList());

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.CsvLine;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,13 +33,13 @@ class WritingUsageFile implements JobHandler {
 
     private final Databases databases;
     private final ProjectionProgress progress;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    WritingUsageFile(Databases databases, ProjectionProgress progress, ReadModel model) {
+    WritingUsageFile(Databases databases, ProjectionProgress progress, ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.progress = progress;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     @Override
@@ -51,12 +51,12 @@ class WritingUsageFile implements JobHandler {
     public JobResult run(JobRun run) throws IOException {
         YearMonth month = YearMonth.parse(run.parameters().text("month"));
         List<String> granted = databases.readControl(control -> MonthlyUsage.licencesGrantedIn(control, month));
-        List<CustomerRows.BrandRow> brands = databases.readControl(CustomerRows::brands);
+        List<CustomerStateRepository.BrandRow> brands = databases.readControl(CustomerStateRepository::brands);
         SecretResult result = new SecretResult(run);
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
             out.write(HEADER);
             int done = 0;
-            for (CustomerRows.BrandRow brand : brands) {
+            for (CustomerStateRepository.BrandRow brand : brands) {
                 out.write(databases.withoutCountingAsUse(() -> line(brand, month, granted)));
                 run.progress(++done, brands.size());
             }
@@ -67,12 +67,12 @@ class WritingUsageFile implements JobHandler {
                 "");
     }
 
-    private String line(CustomerRows.BrandRow brand, YearMonth month, List<String> granted) {
+    private String line(CustomerStateRepository.BrandRow brand, YearMonth month, List<String> granted) {
         Optional<LicencePlan> plan = databases.readControl(control -> LicencePlan.of(control, brand.id()));
         long dueHeight = progress.of(brand.id()).dueHeight();
         return databases.of(brand.id(), session -> {
             MonthlyUsage usage = MonthlyUsage.read(session, month, granted);
-            Cursor cursor = model.cursor(session);
+            Cursor cursor = readModelQueries.cursor(session);
             boolean behind =
                     cursor.height() < dueHeight && cursor.blockTime() < MonthlyUsage.start(month.plusMonths(1));
             return CsvLine.of(Stream.<Object>of(
@@ -92,7 +92,7 @@ class WritingUsageFile implements JobHandler {
         });
     }
 
-    private static String status(Session session, CustomerRows.BrandRow brand) {
+    private static String status(Session session, CustomerStateRepository.BrandRow brand) {
         if (brand.ended()) {
             return "left";
         }

@@ -7,7 +7,7 @@ import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Note;
@@ -29,29 +29,29 @@ class TerritoryChainRepository {
     private final Session session;
     private final Outbox outbox;
     private final Commitments commitments;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final ChainRules rules;
 
     @Inject
     TerritoryChainRepository(
-            Session session, Outbox outbox, Commitments commitments, ReadModel model, ChainRules rules) {
+            Session session, Outbox outbox, Commitments commitments, ReadModelQueries readModelQueries, ChainRules rules) {
         this.session = session;
         this.outbox = outbox;
         this.commitments = commitments;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.rules = rules;
     }
 
     List<CertifiedAuthorisation> authorisationsOf(String party) {
-        return model.authorisationsOf(session, party);
+        return readModelQueries.authorisationsOf(session, party);
     }
 
     Map<String, PartnerTerritory> territories() {
-        return TerritoryQueries.byParty(session, model.authorisations(session));
+        return TerritoryQueries.byParty(session, readModelQueries.authorisations(session));
     }
 
     boolean isPassedOn(String authorisation, long now) {
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
     }
 

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Authorise;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,7 +28,7 @@ class EndingDismissedPartners implements Subscriber {
     private final Organisations organisations;
     private final Partnerships partnerships;
     private final Projector projector;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
 
     @Inject
@@ -37,13 +37,13 @@ class EndingDismissedPartners implements Subscriber {
             Organisations organisations,
             Partnerships partnerships,
             Projector projector,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Outbox outbox) {
         this.databases = databases;
         this.organisations = organisations;
         this.partnerships = partnerships;
         this.projector = projector;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
     }
 
@@ -64,7 +64,7 @@ class EndingDismissedPartners implements Subscriber {
             return Result.TRY_LATER;
         }
         projector.follow(brand);
-        if (databases.read(brand, session -> wasDismissed(model.authorisationsOf(session, party)))) {
+        if (databases.read(brand, session -> wasDismissed(readModelQueries.authorisationsOf(session, party)))) {
             organisations.partyById(party).ifPresent(partner -> partnerships.end(partner, false));
         }
         return Result.DONE;

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
@@ -10,18 +10,18 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
-import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -96,7 +96,7 @@ public class ListingTiers {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Partners partners;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Partnerships partnerships;
 
     @Inject
@@ -104,13 +104,13 @@ public class ListingTiers {
             UnitOfWork unitOfWork,
             Organisations organisations,
             Partners partners,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Partnerships partnerships) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Each partner is followed by its own. */
@@ -162,7 +162,7 @@ public class ListingTiers {
                 PartnerDirectory.sorted(members, one -> one.entry().details().number());
             case "salesperson" ->
                 PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
-            case "sites" -> bySum(members, channels, session -> new SiteRows(session).countsByPartner(Sql.of("TRUE")));
+            case "sites" -> bySum(members, channels, session -> new SiteRepository(session).countsByPartner(Sql.of("TRUE")));
             case "stock" ->
                 bySum(members, channels.stream().filter(Channel::isOwn).toList(), items(Sql.of("TRUE"))::sums);
             default -> members;
@@ -249,18 +249,18 @@ public class ListingTiers {
         Function<String, PartnershipState> states = partnerships.states(parties);
         long now = unitOfWork.now();
         return unitOfWork.inDatabaseOf(channel.brand(), session -> {
-            List<CertifiedAuthorisation> given = model.authorisationsOfAny(session, parties);
+            List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(session, parties);
             Map<String, List<CertifiedAuthorisation>> lasting = given.stream()
                     .filter(auth -> auth.lasts(now))
                     .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
             Map<String, PartnerTerritory> territories = TerritoryQueries.byParty(session, given);
-            Map<String, Long> sites = new SiteRows(session).countsByPartner(Sql.of("party IN (?)", parties));
+            Map<String, Long> sites = new SiteRepository(session).countsByPartner(Sql.of("party IN (?)", parties));
             Map<String, Long> items = channel.isOwn()
                     ? items(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties))
                             .sums(session)
                     : Map.of();
             Function<String, Receipts> receipts = receipts(session, parties);
-            Set<String> codeReaders = new PartnerRows(session).codeReadersAmong(parties);
+            Set<String> codeReaders = new PartnershipRepository(session).codeReadersAmong(parties);
             return entries.stream()
                     .map(entry -> {
                         String party = entry.party();
@@ -300,8 +300,8 @@ public class ListingTiers {
     }
 
     private static Function<String, Receipts> receipts(Session session, List<String> parties) {
-        Set<String> calledSilent = new PartnerRows(session).calledSilentAmong(parties);
-        Set<String> silent = Arrivals.silentAmong(session, parties);
+        Set<String> calledSilent = new PartnershipRepository(session).calledSilentAmong(parties);
+        Set<String> silent = ArrivalQueries.silentAmong(session, parties);
         return party -> calledSilent.contains(party)
                 ? Receipts.NOT_EXPECTED
                 : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;

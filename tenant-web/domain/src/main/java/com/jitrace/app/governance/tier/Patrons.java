@@ -13,7 +13,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,15 +28,15 @@ import java.util.Set;
 public class Patrons {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Team team;
     private final ChainRules rules;
 
     @Inject
-    Patrons(UnitOfWork unitOfWork, Organisations organisations, ReadModel model, Team team, ChainRules rules) {
+    Patrons(UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, Team team, ChainRules rules) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.team = team;
         this.rules = rules;
     }
@@ -53,7 +53,7 @@ public class Patrons {
             if (party.tenant().equals(party.organisation())) {
                 all.add(new Patron(party, brand, Optional.empty(), Set.of("*")));
             } else {
-                unitOfWork.inOwnDatabase(model::authorisations).stream()
+                unitOfWork.inOwnDatabase(readModelQueries::authorisations).stream()
                         .filter(auth -> auth.toParty().equals(party.id()) && auth.allows("authorise", unitOfWork.now()))
                         .forEach(auth -> territory(party, auth)
                                 .ifPresent(areas -> all.add(new Patron(party, brand, Optional.of(auth), areas))));
@@ -65,7 +65,7 @@ public class Patrons {
     /** Empty for an authorisation that is left only for old stock. */
     private Optional<Set<String>> territory(Party party, CertifiedAuthorisation right) {
         List<CertifiedAuthorisation> own =
-                unitOfWork.inOwnDatabase(session -> model.authorisationsOf(session, party.id()));
+                unitOfWork.inOwnDatabase(session -> readModelQueries.authorisationsOf(session, party.id()));
         return unitOfWork
                 .readDatabaseOf(party.tenant(), session -> TerritoryQueries.of(session, party.id(), own))
                 .periods()

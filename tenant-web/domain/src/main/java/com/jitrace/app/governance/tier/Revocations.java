@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Limits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ class Revocations {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
     private final ChainRules rules;
     private final Partnerships partnerships;
@@ -36,13 +36,13 @@ class Revocations {
     Revocations(
             UnitOfWork unitOfWork,
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Outbox outbox,
             ChainRules rules,
             Partnerships partnerships) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
         this.rules = rules;
         this.partnerships = partnerships;
@@ -52,7 +52,7 @@ class Revocations {
     Party ownParty(String partner) {
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(own -> unitOfWork
-                        .readDatabaseOf(own.tenant(), session -> new PartnerRows(session).name(partner))
+                        .readDatabaseOf(own.tenant(), session -> new PartnershipRepository(session).name(partner))
                         .isPresent())
                 .findFirst()
                 .orElseThrow();
@@ -116,7 +116,7 @@ class Revocations {
     }
 
     private List<CertifiedAuthorisation> lasting(Session session) {
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .filter(auth -> auth.lasts(unitOfWork.now()))
                 .toList();
     }

@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -38,7 +38,7 @@ public class SharingCodes implements Decidable {
     /** Returns the id of the request; empty when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
     public Optional<String> ask(String party) {
-        return unitOfWork.inOwnDatabase(session -> new PartnerRows(session)
+        return unitOfWork.inOwnDatabase(session -> new PartnershipRepository(session)
                 .name(party)
                 .map(name -> twoPersons
                         .ask(session, new Question(kind(), name, CanonicalJson.EMPTY.with("party", party)))
@@ -52,7 +52,7 @@ public class SharingCodes implements Decidable {
     }
 
     private boolean set(Session session, SignedIn who, String party, boolean reads) {
-        PartnerRows partners = new PartnerRows(session);
+        PartnershipRepository partners = new PartnershipRepository(session);
         Optional<String> name = partners.name(party);
         if (name.isPresent()) {
             partners.setReadsCodes(List.of(party), reads);

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.industry;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackCalls;
-import com.jitrace.app.extension.PackCursor;
+import com.jitrace.app.extension.PackCursorRepository;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.goods.context.ItemGroup;
@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.packfile.Facts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -59,9 +59,9 @@ public class ReviewingSteps implements Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new PackCursor(session)
+        return (session, look) -> new PackCursorRepository(session)
                         .position()
-                        .filter(last -> !new EventRows(session).after(last, 1).isEmpty())
+                        .filter(last -> !new ItemEventRepository(session).after(last, 1).isEmpty())
                         .isPresent()
                 ? 0
                 : NEVER;
@@ -73,7 +73,7 @@ public class ReviewingSteps implements Chore {
         boolean more = true;
         while (more && System.nanoTime() - begun < TURN_MAX.toNanos()) {
             more = databases
-                    .read(brand, session -> new PackCursor(session).position())
+                    .read(brand, session -> new PackCursorRepository(session).position())
                     .map(last -> reviewAfter(brand, last))
                     .orElse(false);
         }
@@ -82,7 +82,7 @@ public class ReviewingSteps implements Chore {
     /** False when there were no further steps. */
     private boolean reviewAfter(OrganisationId brand, ItemEvent.Id last) {
         List<ItemEvent> steps =
-                databases.read(brand, session -> new EventRows(session).after(last, STEPS_PER_TRANSACTION_MAX));
+                databases.read(brand, session -> new ItemEventRepository(session).after(last, STEPS_PER_TRANSACTION_MAX));
         if (steps.isEmpty()) {
             return false;
         }
@@ -94,7 +94,7 @@ public class ReviewingSteps implements Chore {
             review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));
         }
         return databases.of(brand, session -> {
-            if (new PackCursor(session).move(last, steps.getLast().id())) {
+            if (new PackCursorRepository(session).move(last, steps.getLast().id())) {
                 found.forEach(one -> store(session, one));
             }
             return true;

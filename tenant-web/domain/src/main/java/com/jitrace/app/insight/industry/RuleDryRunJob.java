@@ -13,10 +13,10 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.ProcessStep;
 import com.jitrace.spi.Values;
@@ -46,7 +46,7 @@ class RuleDryRunJob implements JobHandler {
     private final RuleSetRepository ruleSets;
     private final StepReplay replay;
     private final ItemContexts contexts;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     RuleDryRunJob(
@@ -56,14 +56,14 @@ class RuleDryRunJob implements JobHandler {
             RuleSetRepository ruleSets,
             StepReplay replay,
             ItemContexts contexts,
-            ReadModel model) {
+            ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.clock = clock;
         this.organisations = organisations;
         this.ruleSets = ruleSets;
         this.replay = replay;
         this.contexts = contexts;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     @Override
@@ -82,10 +82,10 @@ class RuleDryRunJob implements JobHandler {
         OwnRules inForce = databases.read(brand, contexts::packs).own();
         String party = organisations.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
-        List<ItemEvent> steps = databases.read(brand, session -> new EventRows(session).newest(STEPS_MAX)).stream()
+        List<ItemEvent> steps = databases.read(brand, session -> new ItemEventRepository(session).newest(STEPS_MAX)).stream()
                 .filter(step -> step.blockTime() >= since)
                 .toList();
-        List<ItemRun> stock = databases.read(brand, session -> model.unsold(session, STOCK_RUNS_MAX));
+        List<ItemRun> stock = databases.read(brand, session -> readModelQueries.unsold(session, STOCK_RUNS_MAX));
         DryRunTally tally = new DryRunTally();
         int done = 0;
         while (done < steps.size()) {

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.text.Language;
@@ -174,8 +174,8 @@ class WritingPackReport implements JobHandler {
                     .toList();
         }
 
-        private <T> T read(Function<EventRows, T> rowsOf) {
-            return databases.read(run.organisation(), session -> rowsOf.apply(new EventRows(session)));
+        private <T> T read(Function<ItemEventRepository, T> rowsOf) {
+            return databases.read(run.organisation(), session -> rowsOf.apply(new ItemEventRepository(session)));
         }
     }
 }

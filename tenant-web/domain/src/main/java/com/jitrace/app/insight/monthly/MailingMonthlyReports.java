@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -65,7 +65,7 @@ class MailingMonthlyReports implements Chore {
             return (session, look) -> NEVER;
         }
         return (session, look) -> {
-            ZoneId zone = Sites.zone(session);
+            ZoneId zone = SiteQueries.zone(session);
             YearMonth next = Sql.of("SELECT iso_month FROM mailed_month ORDER BY iso_month DESC LIMIT 1")
                     .first(session, row -> YearMonth.parse(row.getString(1)).plusMonths(1))
                     .orElseGet(() -> YearMonth.from(

@@ -2,11 +2,11 @@ package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.consumer.scananalysis.MonthChecks;
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Holdings;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import com.jitrace.app.sync.readmodel.MovedItems;
 import java.time.YearMonth;
 import java.time.ZoneId;
@@ -50,8 +50,8 @@ final class MonthQueries {
                 .mapToObj(offset -> start(month.plusMonths(offset), zone))
                 .toList();
         moved = MovedItems.between(session, bounds);
-        productsOfBatches = pairs(session, Holdings.productsOfBatches());
-        destinations = Arrivals.destinations(session);
+        productsOfBatches = pairs(session, StockQueries.productsOfBatches());
+        destinations = ArrivalQueries.destinations(session);
     }
 
     static long start(YearMonth month, ZoneId zone) {

@@ -12,12 +12,12 @@ import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.ProjectionProgress;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ class MonthlyReports {
     private final Databases databases;
     private final Organisations organisations;
     private final Partners partners;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final ProjectionProgress progress;
     private final Clock clock;
 
@@ -52,25 +52,25 @@ class MonthlyReports {
             Databases databases,
             Organisations organisations,
             Partners partners,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             ProjectionProgress progress,
             Clock clock) {
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.progress = progress;
         this.clock = clock;
     }
 
     YearMonth thisMonth(OrganisationId brand) {
-        return YearMonth.from(clock.instant().atZone(databases.read(brand, Sites::zone)));
+        return YearMonth.from(clock.instant().atZone(databases.read(brand, SiteQueries::zone)));
     }
 
     /** False while the read model is being rebuilt. */
     boolean hasAllRecords(OrganisationId brand) {
         long due = progress.of(brand).dueHeight();
-        return databases.of(brand, model::cursor).height() >= due;
+        return databases.of(brand, readModelQueries::cursor).height() >= due;
     }
 
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
@@ -79,7 +79,7 @@ class MonthlyReports {
                 partners.all(brand).stream().collect(Collectors.toMap(PartnerEntry::party, PartnerEntry::name));
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.of(brand, session -> {
-            ZoneId zone = Sites.zone(session);
+            ZoneId zone = SiteQueries.zone(session);
             MonthQueries queries = new MonthQueries(session, month, zone);
             MonthQueries.MonthSums now = queries.sums(0);
             MonthQueries.MonthSums before = queries.sums(1);

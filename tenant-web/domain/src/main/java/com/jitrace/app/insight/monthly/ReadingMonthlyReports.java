@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -66,7 +66,7 @@ public class ReadingMonthlyReports {
     public MonthlyReport read(String named, Texts text) {
         OrganisationId brand = unitOfWork.user().organisation();
         List<YearMonth> months = choices();
-        ZoneId zone = unitOfWork.inOwnDatabase(Sites::zone);
+        ZoneId zone = unitOfWork.inOwnDatabase(SiteQueries::zone);
         long start = MonthQueries.start(months.getFirst(), zone);
         YearMonth usual = months.get(organisations.find(brand).orElseThrow().createdAt() < start ? 1 : 0);
         YearMonth month = months.stream()

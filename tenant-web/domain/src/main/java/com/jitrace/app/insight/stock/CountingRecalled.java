@@ -6,9 +6,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecalledItems;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecalledItemQueries;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -23,13 +23,13 @@ import org.hibernate.Session;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class CountingRecalled {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
 
     @Inject
-    CountingRecalled(Databases databases, ReadModel model, CurrentUser user) {
+    CountingRecalled(Databases databases, ReadModelQueries readModelQueries, CurrentUser user) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.user = user;
     }
 
@@ -38,13 +38,13 @@ public class CountingRecalled {
      *
      * @param products of the groups' batches
      */
-    public Map<GoodsGroup, Long> among(List<GoodsGroup> groups, Map<String, KnownNames.BatchProduct> products) {
+    public Map<GoodsGroup, Long> among(List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         Map<String, BitSet> recalled = new HashMap<>();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((brand, refs) ->
-                        recalled.putAll(databases.of(brand, session -> new RecalledItems(model, session).of(refs))));
+                        recalled.putAll(databases.of(brand, session -> new RecalledItemQueries(readModelQueries, session).of(refs))));
         List<GoodsGroup> touched = groups.stream()
                 .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
                 .toList();
@@ -60,7 +60,7 @@ public class CountingRecalled {
     }
 
     private static long count(Session session, GoodsGroup group, BitSet recalled) {
-        return new RunRows(session)
+        return new RunRepository(session)
                 .unmarkedWhere(group.condition()).stream()
                         .mapToLong(
                                 row -> recalled.get(row.run().first(), row.run().last() + 1)

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.arrival.Arrivals;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.function.Supplier;
@@ -41,13 +41,13 @@ public record GoodsFilter(String text, String product, String holder, String pla
     }
 
     /** @param placeOfRow read only if the filter names a place */
-    Sql condition(KnownNames names, Arrivals arrivals, Supplier<Sql> placeOfRow) {
-        List<String> holders = holder.equals(SELF) ? names.ownParties() : List.of(Sql.ascii(holder));
+    Sql condition(GoodsNameQueries goodsNameQueries, ArrivalQueries arrivals, Supplier<Sql> placeOfRow) {
+        List<String> holders = holder.equals(SELF) ? goodsNameQueries.ownParties() : List.of(Sql.ascii(holder));
         return Sql.of(
                         "? AND ? AND ? AND ?",
-                        stage(names, arrivals),
-                        names.followed(),
-                        names.batches(text, product),
+                        stage(goodsNameQueries, arrivals),
+                        goodsNameQueries.followed(),
+                        goodsNameQueries.batches(text, product),
                         place.isEmpty() ? at("") : at(place, placeOfRow.get()))
                 .andIf(
                         !holder.isEmpty(),
@@ -70,7 +70,7 @@ public record GoodsFilter(String text, String product, String holder, String pla
                 : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", ofRow, Sql.ascii(place));
     }
 
-    private Sql stage(KnownNames names, Arrivals arrivals) {
+    private Sql stage(GoodsNameQueries goodsNameQueries, ArrivalQueries arrivals) {
         return switch (stage) {
             case CURRENT -> Sql.of("status IN ('issued', 'released')");
             case ISSUED -> Sql.of("status = 'issued'");
@@ -78,7 +78,7 @@ public record GoodsFilter(String text, String product, String holder, String pla
             case INCOMING ->
                 Sql.of(
                         "addressee IN (?) AND (custodian <> addressee OR NOT EXISTS (SELECT 1 FROM receiving_part gated WHERE gated.ref = rm_holding.ref))",
-                        names.ownParties());
+                        goodsNameQueries.ownParties());
             case WAY -> arrivals.isOnTheWay();
             case LATE -> arrivals.isLate();
             case SOLD -> Sql.of("status = 'sold'");

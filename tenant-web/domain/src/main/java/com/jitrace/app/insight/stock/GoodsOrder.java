@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The order of the list of goods that a query asks for. Make and use it outside transactions. */
-record GoodsOrder(ListQuery query, Databases databases, OrganisationId self, KnownNames names) {
+record GoodsOrder(ListQuery query, Databases databases, OrganisationId self, GoodsNameQueries names) {
     static final String KEY = "ref, custodian, addressee, place, status";
     static final String NEWEST_FIRST = ("since, " + KEY).replace(",", " DESC,") + " DESC";
 
@@ -75,7 +75,7 @@ record GoodsOrder(ListQuery query, Databases databases, OrganisationId self, Kno
         List<String> refs = databases.of(
                 self,
                 Sql.of("SELECT DISTINCT ref FROM rm_holding WHERE product_id = '' AND ?", names.followed())::texts);
-        return byName(names.products(refs), KnownNames.BatchProduct::name);
+        return byName(names.products(refs), GoodsNameQueries.BatchProduct::name);
     }
 
     private static <T> List<String> byName(Map<String, T> things, Function<T, String> name) {

@@ -1,11 +1,11 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -22,12 +22,12 @@ public class KnownLots {
     private record GroupLot(GoodsGroup group, String lot) {}
 
     private final Databases databases;
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
 
     @Inject
-    KnownLots(Databases databases, KnownNames names) {
+    KnownLots(Databases databases, GoodsNameQueries goodsNameQueries) {
         this.databases = databases;
-        this.names = names;
+        this.goodsNameQueries = goodsNameQueries;
     }
 
     /** @param index from 0 */
@@ -36,17 +36,17 @@ public class KnownLots {
                 "SELECT lot FROM rm_run WHERE ref = ? AND first_index <= ? ORDER BY first_index DESC LIMIT 1",
                 ref,
                 index);
-        return names.products(List.of(ref)).values().stream()
+        return goodsNameQueries.products(List.of(ref)).values().stream()
                 .flatMap(product ->
                         databases
-                                .read(product.brand(), session -> Lots.labels(session, lot.texts(session)))
+                                .read(product.brand(), session -> LotRepository.labels(session, lot.texts(session)))
                                 .values()
                                 .stream())
                 .findFirst();
     }
 
     /** @param products of the groups' batches */
-    public Map<GoodsGroup, Set<String>> among(List<GoodsGroup> groups, Map<String, KnownNames.BatchProduct> products) {
+    public Map<GoodsGroup, Set<String>> among(List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         Map<GoodsGroup, Set<String>> all = new HashMap<>();
         List<String> states = groups.stream().map(GoodsGroup::status).distinct().toList();
         products.entrySet().stream()
@@ -55,7 +55,7 @@ public class KnownLots {
                 .forEach((brand, refs) -> {
                     List<GroupLot> found = read(brand, refs, states);
                     Set<String> ids = found.stream().map(GroupLot::lot).collect(Collectors.toSet());
-                    Map<String, String> labels = databases.read(brand, session -> Lots.labels(session, ids));
+                    Map<String, String> labels = databases.read(brand, session -> LotRepository.labels(session, ids));
                     found.forEach(one -> Optional.ofNullable(labels.get(one.lot()))
                             .ifPresent(all.computeIfAbsent(one.group(), group -> new TreeSet<>())::add));
                 });
@@ -63,7 +63,7 @@ public class KnownLots {
     }
 
     private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
-        return databases.read(brand, session -> new RunRows(session).states(refs, statuses)).stream()
+        return databases.read(brand, session -> new RunRepository(session).states(refs, statuses)).stream()
                 .filter(one -> !one.state().lot().isEmpty())
                 .map(one -> new GroupLot(
                         GoodsGroup.of(one.ref(), one.state()), one.state().lot()))

@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -26,20 +26,20 @@ public class ListingRights {
 
     private final Databases databases;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
 
     @Inject
-    ListingRights(Databases databases, Organisations organisations, ReadModel model, CurrentUser user) {
+    ListingRights(Databases databases, Organisations organisations, ReadModelQueries readModelQueries, CurrentUser user) {
         this.databases = databases;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.user = user;
     }
 
     public List<Right> all() {
         OrganisationId self = user.required().organisation();
-        List<CertifiedAuthorisation> given = databases.of(self, model::authorisations);
+        List<CertifiedAuthorisation> given = databases.of(self, readModelQueries::authorisations);
         List<Right> all = new ArrayList<>();
         for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             String brand =

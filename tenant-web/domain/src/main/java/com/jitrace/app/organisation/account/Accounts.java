@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.account;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -45,7 +45,7 @@ public class Accounts {
     private final Clock clock;
     private final RandomGenerator random;
     private final SecurityLog log;
-    private final FailedSignIns failedSignIns;
+    private final FailedSignInRepository failedSignInRepository;
     private final String hashOfNobody;
     private final Cache<String, Optional<AccountState>> standings = Caffeine.newBuilder()
             .expireAfterWrite(STANDING_KNOWN_FOR)
@@ -53,12 +53,12 @@ public class Accounts {
             .build();
 
     @Inject
-    Accounts(Databases databases, Clock clock, RandomGenerator random, SecurityLog log, FailedSignIns failedSignIns) {
+    Accounts(Databases databases, Clock clock, RandomGenerator random, SecurityLog log, FailedSignInRepository failedSignInRepository) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
         this.log = log;
-        this.failedSignIns = failedSignIns;
+        this.failedSignInRepository = failedSignInRepository;
         this.hashOfNobody = Passwords.hash("nobody has this password", random);
     }
 
@@ -98,7 +98,7 @@ public class Accounts {
     private SignIn tryPassword(String login, String password) {
         String name = triesName(login);
         String net = Caller.current().net();
-        long wait = failedSignIns.take(name, net);
+        long wait = failedSignInRepository.take(name, net);
         if (wait > 0) {
             return new WaitFirst(wait);
         }
@@ -113,7 +113,7 @@ public class Accounts {
             found.ifPresent(log::recordRefusalLater);
             return new WrongNameOrPassword();
         }
-        failedSignIns.forgive(name, net);
+        failedSignInRepository.forgive(name, net);
         return new Welcome(who.get());
     }
 

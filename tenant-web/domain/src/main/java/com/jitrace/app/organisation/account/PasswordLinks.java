@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
-import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.PasswordRule;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.credential.Secrets;
@@ -56,7 +56,7 @@ public class PasswordLinks {
     private BackgroundExecutor background;
 
     @Inject
-    private FailedSignIns failedSignIns;
+    private FailedSignInRepository failedSignInRepository;
 
     @Inject
     PasswordLinks(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator random) {
@@ -160,7 +160,7 @@ public class PasswordLinks {
                 }));
         who.ifPresent(person -> {
             accounts.changed(person.accountId());
-            failedSignIns.forgive(
+            failedSignInRepository.forgive(
                     Accounts.triesName(login.get()), Caller.current().net());
             log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
         });

@@ -30,7 +30,7 @@ class Dispatcher implements BackgroundWork, Chore {
     private final Set<Delivery> running = ConcurrentHashMap.newKeySet();
 
     private final Databases databases;
-    private final EventLog log;
+    private final DomainEventRepository domainEventRepository;
     private final Subscribers subscribers;
     private final WebNode node;
     private final Clock clock;
@@ -38,9 +38,9 @@ class Dispatcher implements BackgroundWork, Chore {
 
     @Inject
     Dispatcher(
-            Databases databases, EventLog log, Subscribers subscribers, WebNode node, Clock clock, WorkRunner runner) {
+            Databases databases, DomainEventRepository domainEventRepository, Subscribers subscribers, WebNode node, Clock clock, WorkRunner runner) {
         this.databases = databases;
-        this.log = log;
+        this.domainEventRepository = domainEventRepository;
         this.subscribers = subscribers;
         this.node = node;
         this.clock = clock;
@@ -66,7 +66,7 @@ class Dispatcher implements BackgroundWork, Chore {
     public NextTurn takeTurn(Turn turn) {
         OrganisationId organisation = turn.organisation();
         if (databases.read(organisation, Dispatcher::hasNewEvents)) {
-            log.numberNewEvents(organisation);
+            domainEventRepository.numberNewEvents(organisation);
         }
         boolean more = false;
         for (Subscriber subscriber :

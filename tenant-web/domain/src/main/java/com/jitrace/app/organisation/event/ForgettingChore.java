@@ -16,12 +16,12 @@ class ForgettingChore implements Chore {
     /** After a long stop, old events may still wait for their subscribers. */
     private static final Duration NOT_AFTER_START = Duration.ofHours(6);
 
-    private final EventLog log;
+    private final DomainEventRepository domainEventRepository;
     private final long startedAt;
 
     @Inject
-    ForgettingChore(EventLog log, Clock clock) {
-        this.log = log;
+    ForgettingChore(DomainEventRepository domainEventRepository, Clock clock) {
+        this.domainEventRepository = domainEventRepository;
         this.startedAt = clock.millis();
     }
 
@@ -33,7 +33,7 @@ class ForgettingChore implements Chore {
                         session,
                         row -> Math.max(
                                 startedAt + NOT_AFTER_START.toMillis(),
-                                row.getLong(1) + EventLog.KEPT.plus(LATE_BY).toMillis()))
+                                row.getLong(1) + DomainEventRepository.KEPT.plus(LATE_BY).toMillis()))
                 .stream()
                 .findFirst()
                 .orElse(NEVER);
@@ -41,6 +41,6 @@ class ForgettingChore implements Chore {
 
     @Override
     public void run(OrganisationId organisation) {
-        log.forgetOldEvents(organisation);
+        domainEventRepository.forgetOldEvents(organisation);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -18,14 +18,14 @@ class FactorCodes {
 
     private final UnitOfWork unitOfWork;
     private final Sealing sealing;
-    private final FailedSignIns failedSignIns;
+    private final FailedSignInRepository failedSignInRepository;
     private final RandomGenerator random;
 
     @Inject
-    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, FailedSignIns failedSignIns, RandomGenerator random) {
+    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, FailedSignInRepository failedSignInRepository, RandomGenerator random) {
         this.unitOfWork = unitOfWork;
         this.sealing = sealing;
-        this.failedSignIns = failedSignIns;
+        this.failedSignInRepository = failedSignInRepository;
         this.random = random;
     }
 
@@ -59,7 +59,7 @@ class FactorCodes {
 
     /** Counts a try of the signed-in person; false when it comes too soon after wrong ones. */
     boolean takeTry() {
-        return failedSignIns.take(triesName(), "") == 0;
+        return failedSignInRepository.take(triesName(), "") == 0;
     }
 
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
@@ -68,7 +68,7 @@ class FactorCodes {
         Optional<Factor> shown = unitOfWork.inControlDatabase(session -> Factor.of(session, own).stream()
                 .filter(one -> use(session, one, RecoveryCodes.tidy(typed)))
                 .findFirst());
-        shown.ifPresent(one -> failedSignIns.forgive(triesName(), ""));
+        shown.ifPresent(one -> failedSignInRepository.forgive(triesName(), ""));
         return shown;
     }
 

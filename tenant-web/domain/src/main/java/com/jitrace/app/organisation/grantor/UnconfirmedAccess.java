@@ -13,18 +13,18 @@ public class UnconfirmedAccess {
     public record Lapse(String notification, String page, Grantor grantor) {}
 
     private final Instance<LastingAccess> kinds;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
-    UnconfirmedAccess(@Any Instance<LastingAccess> kinds, Grantors grantors) {
+    UnconfirmedAccess(@Any Instance<LastingAccess> kinds, GrantorQueries grantorQueries) {
         this.kinds = kinds;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     public List<Lapse> of(OrganisationId organisation) {
         return kinds.stream()
                 .flatMap(kind -> kind.grantors(organisation).stream()
-                        .filter(grantor -> !grantors.holds(grantor))
+                        .filter(grantor -> !grantorQueries.holds(grantor))
                         .map(grantor -> new Lapse(kind.notification(), kind.page(), grantor)))
                 .toList();
     }

@@ -75,11 +75,11 @@ public class IdempotencyKeys {
 
     private Optional<KeyState> find(KeyedRequest request) {
         return databases
-                .read(request.organisation(), session -> new KeyRows(session).find(request))
+                .read(request.organisation(), session -> new IdempotencyKeyRepository(session).find(request))
                 .map(row -> state(request, row));
     }
 
-    private KeyState state(KeyedRequest request, KeyRows.Row row) {
+    private KeyState state(KeyedRequest request, IdempotencyKeyRepository.Row row) {
         if (!row.hash().equals(request.hash())) {
             return new KeyState.Conflict();
         } else if (row.answer().isPresent()) {

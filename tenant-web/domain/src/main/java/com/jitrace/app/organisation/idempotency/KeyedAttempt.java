@@ -47,7 +47,7 @@ public final class KeyedAttempt implements AutoCloseable {
                             Level.FINE,
                             "the request with Idempotency-Key {0} needed several transactions",
                             request.key());
-                    new KeyRows(session).update(request, answer);
+                    new IdempotencyKeyRepository(session).update(request, answer);
                 } else {
                     insert(session, Optional.of(answer));
                 }
@@ -65,7 +65,7 @@ public final class KeyedAttempt implements AutoCloseable {
         if (!lookedUp && !overtaken) {
             lookedUp = true;
             overtaken = databases
-                    .read(request.organisation(), session -> new KeyRows(session).find(request))
+                    .read(request.organisation(), session -> new IdempotencyKeyRepository(session).find(request))
                     .isPresent();
         }
         return overtaken;
@@ -111,7 +111,7 @@ public final class KeyedAttempt implements AutoCloseable {
 
     private void insert(Session session, Optional<StoredAnswer> answer) {
         try {
-            new KeyRows(session).insert(request, clock.millis(), answer);
+            new IdempotencyKeyRepository(session).insert(request, clock.millis(), answer);
         } catch (ConstraintViolationException e) {
             overtaken = true;
             throw e;
@@ -124,7 +124,7 @@ public final class KeyedAttempt implements AutoCloseable {
             commit.close();
             if (!finished && commit.isMarked() && !commit.hasCommittedWork()) {
                 databases.of(request.organisation(), session -> {
-                    new KeyRows(session).deleteUnanswered(request);
+                    new IdempotencyKeyRepository(session).deleteUnanswered(request);
                     return true;
                 });
             }

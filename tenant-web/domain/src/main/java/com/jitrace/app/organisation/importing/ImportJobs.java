@@ -33,7 +33,7 @@ public class ImportJobs implements JobHandler {
         this.jobs = jobs;
     }
 
-    ImportOutcome.Receipt start(StagedFiles files, String id, FileCheck check) {
+    ImportOutcome.Receipt start(FileImportRepository files, String id, FileCheck check) {
         StagedFile file = files.lock(id);
         Importer importer = importers.of(file.kind());
         return files.committed(file, importer)
@@ -70,8 +70,8 @@ public class ImportJobs implements JobHandler {
 
     private JobResult run(JobRun run, TableSlot slot) {
         Importer importer = importers.of(run.kind());
-        StagedFile file = unitOfWork.inOwnDatabase(session -> fileOf(run, importer, new StagedFiles(session)));
-        Table table = slot.holding(unitOfWork.inOwnDatabase(session -> new StagedFiles(session).table(file.id())));
+        StagedFile file = unitOfWork.inOwnDatabase(session -> fileOf(run, importer, new FileImportRepository(session)));
+        Table table = slot.holding(unitOfWork.inOwnDatabase(session -> new FileImportRepository(session).table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;
@@ -90,7 +90,7 @@ public class ImportJobs implements JobHandler {
         return outcome instanceof ImportOutcome.Refused refused ? notDone(refused.fault()) : finished;
     }
 
-    private StagedFile fileOf(JobRun run, Importer importer, StagedFiles files) {
+    private StagedFile fileOf(JobRun run, Importer importer, FileImportRepository files) {
         return files.find(run.parameters().optionalText(FILE).orElse(run.id()))
                 .orElseGet(() -> files.add(
                         run.id(),
@@ -112,6 +112,6 @@ public class ImportJobs implements JobHandler {
 
     @Override
     public void givenUp(Session session, CanonicalJson parameters) {
-        parameters.optionalText(FILE).ifPresent(new StagedFiles(session)::reopen);
+        parameters.optionalText(FILE).ifPresent(new FileImportRepository(session)::reopen);
     }
 }

@@ -29,7 +29,7 @@ public sealed interface ImportOutcome {
             return new Receipt(file, false, leftOut(file, check.file()::table), check.findings());
         }
 
-        static Receipt repeated(StagedFile file, StagedFiles files) {
+        static Receipt repeated(StagedFile file, FileImportRepository files) {
             return new Receipt(file, true, leftOut(file, () -> files.table(file.id())), List.of());
         }
 

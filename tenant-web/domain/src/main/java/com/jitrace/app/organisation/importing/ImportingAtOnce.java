@@ -89,10 +89,10 @@ public class ImportingAtOnce {
 
     private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTable {
         Table table = check.file().table();
-        String content = StagedFiles.content(table);
+        String content = FileImportRepository.content(table);
         String id = unitOfWork.newId();
         String job = unitOfWork.inOwnDatabase(session -> {
-            StagedFiles files = new StagedFiles(session);
+            FileImportRepository files = new FileImportRepository(session);
             files.add(
                     id,
                     request.kind(),

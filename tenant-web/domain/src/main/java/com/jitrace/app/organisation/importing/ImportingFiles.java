@@ -69,7 +69,7 @@ public class ImportingFiles {
             ColumnMemory.ChosenTable chosen = named.isPresent()
                     ? memory.forProgram(importer, options, table, named.get())
                     : memory.forPerson(importer, options, table);
-            String content = StagedFiles.content(chosen.table());
+            String content = FileImportRepository.content(chosen.table());
             String id = unitOfWork.newId();
             return staged(files -> {
                 files.add(
@@ -174,10 +174,10 @@ public class ImportingFiles {
 
     /** Reads the rows again under the lock, so that corrections which arrive together are all kept. */
     private static Optional<UnreadableTable> correct(
-            StagedFiles files, StagedFile file, Importer importer, Corrections corrections) {
+            FileImportRepository files, StagedFile file, Importer importer, Corrections corrections) {
         try {
             if (file.stage() == StagedFile.Stage.OPEN) {
-                String content = StagedFiles.content(corrections.of(files.table(file.id())));
+                String content = FileImportRepository.content(corrections.of(files.table(file.id())));
                 ColumnChoices choices = file.choices().and(corrections.choices());
                 files.replace(
                         file.id(),
@@ -240,8 +240,8 @@ public class ImportingFiles {
         return slot.holding(staged(files -> files.table(file.id())));
     }
 
-    private <T> T staged(Function<StagedFiles, T> work) {
-        return unitOfWork.inOwnDatabase(session -> work.apply(new StagedFiles(session)));
+    private <T> T staged(Function<FileImportRepository, T> work) {
+        return unitOfWork.inOwnDatabase(session -> work.apply(new FileImportRepository(session)));
     }
 
     /** Only committed lists of events stay, so that none is recorded twice. */

@@ -40,7 +40,7 @@ final class StagedRun implements ImportRun {
     @Override
     public ListOutcome whole(Session session, Supplier<ListOutcome> write) {
         job.ifPresent(run -> run.passPointOfNoReturn(session));
-        StagedFiles files = new StagedFiles(session);
+        FileImportRepository files = new FileImportRepository(session);
         StagedFile file = files.lock(id);
         String jobId = job.map(JobRun::id).orElse("");
         receipt = files.committed(file, importer)
@@ -71,7 +71,7 @@ final class StagedRun implements ImportRun {
         ListOutcome outcome = write.get();
         if (outcome instanceof ListOutcome.Stored stored) {
             inPortions = true;
-            new StagedFiles(session).wrote(id, stored);
+            new FileImportRepository(session).wrote(id, stored);
         }
         return outcome;
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
 import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,14 +19,14 @@ class AccountUpkeep implements BackgroundWork {
 
     private final SecurityLog log;
     private final ClosingOrganisations closing;
-    private final FailedSignIns failedSignIns;
+    private final FailedSignInRepository failedSignInRepository;
     private final AtomicLong rounds = new AtomicLong();
 
     @Inject
-    AccountUpkeep(SecurityLog log, ClosingOrganisations closing, FailedSignIns failedSignIns) {
+    AccountUpkeep(SecurityLog log, ClosingOrganisations closing, FailedSignInRepository failedSignInRepository) {
         this.log = log;
         this.closing = closing;
-        this.failedSignIns = failedSignIns;
+        this.failedSignInRepository = failedSignInRepository;
     }
 
     @Override
@@ -39,7 +39,7 @@ class AccountUpkeep implements BackgroundWork {
         long round = rounds.getAndIncrement();
         log.writeRefusals();
         if (round % FORGETTING_EACH_ROUNDS == 0) {
-            failedSignIns.forgetOld();
+            failedSignInRepository.forgetOld();
         }
         if (round % CLOSING_EACH_ROUNDS == 0) {
             closing.round();

@@ -54,7 +54,7 @@ public class PartnerRepository {
 
     /** Without the cache, so also for a partner that another web node has just added. */
     public boolean has(String party) {
-        return new PartnerRows(session).name(party).isPresent();
+        return new PartnershipRepository(session).name(party).isPresent();
     }
 
     /** Makes other changes of the directory wait until the transaction ends. Call it before the transaction's first read. */

@@ -166,7 +166,7 @@ public class Partnerships implements PartyFilter {
 
     private boolean isInDirectory(OrganisationId brand, String party) {
         return databases.read(
-                brand, session -> new PartnerRows(session).name(party).isPresent());
+                brand, session -> new PartnershipRepository(session).name(party).isPresent());
     }
 
     /** A partner without accounts has no data, and nobody who could accept. */
@@ -237,7 +237,7 @@ public class Partnerships implements PartyFilter {
     private void publish(OrganisationId brand, String party, PartnershipState state, boolean byPartner) {
         databases.of(brand, session -> {
             if (state != PartnershipState.ACTIVE) {
-                new PartnerRows(session).setReadsCodes(List.of(party), false);
+                new PartnershipRepository(session).setReadsCodes(List.of(party), false);
             }
             events.publish(session, new PartnershipChanged(ids.next(), party, state, byPartner));
             return true;

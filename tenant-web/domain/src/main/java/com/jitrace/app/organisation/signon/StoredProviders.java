@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.FederatedAccounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -35,15 +35,15 @@ class StoredProviders implements LastingAccess {
     private final Sealing sealing;
     private final FederatedAccounts accounts;
     private final Clock clock;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
-    StoredProviders(Databases databases, Sealing sealing, FederatedAccounts accounts, Clock clock, Grantors grantors) {
+    StoredProviders(Databases databases, Sealing sealing, FederatedAccounts accounts, Clock clock, GrantorQueries grantorQueries) {
         this.databases = databases;
         this.sealing = sealing;
         this.accounts = accounts;
         this.clock = clock;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     Optional<Setup> of(OrganisationId organisation) {
@@ -70,7 +70,7 @@ class StoredProviders implements LastingAccess {
     }
 
     boolean isConfirmed(Setup setup) {
-        return grantors.holds(setup.grantor());
+        return grantorQueries.holds(setup.grantor());
     }
 
     @Override
@@ -97,7 +97,7 @@ class StoredProviders implements LastingAccess {
     /** Also signs out all who came in by the settings before. */
     void replace(SignedIn admin, Optional<IdentityProvider> next) {
         String id = admin.organisationId();
-        Grantor grantor = grantors.required(admin);
+        Grantor grantor = grantorQueries.required(admin);
         databases.control(session -> {
             Sql.of("DELETE FROM identity_provider WHERE organisation_id = ?", id)
                     .execute(session);

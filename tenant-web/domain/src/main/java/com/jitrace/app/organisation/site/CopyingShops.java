@@ -55,11 +55,11 @@ class CopyingShops implements Subscriber {
     private void copy(Party party) {
         List<Site> shops = partnerships.newestState(party) == PartnershipState.ACTIVE
                 ? databases
-                        .of(party.organisation(), session -> new SiteRows(session).where(Sql.of("party = ''")))
+                        .of(party.organisation(), session -> new SiteRepository(session).where(Sql.of("party = ''")))
                         .stream()
                         .filter(Site::sells)
                         .toList()
                 : List.of();
-        databases.of(party.tenant(), session -> new SiteRows(session).replaceCopies(party.id(), shops));
+        databases.of(party.tenant(), session -> new SiteRepository(session).replaceCopies(party.id(), shops));
     }
 }

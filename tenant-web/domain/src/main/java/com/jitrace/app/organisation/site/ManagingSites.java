@@ -25,14 +25,14 @@ public class ManagingSites {
     static final int SITES_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
-    private final Sites sites;
+    private final SiteQueries siteQueries;
     private final Partners partners;
     private final Events events;
 
     @Inject
-    ManagingSites(UnitOfWork unitOfWork, Sites sites, Partners partners, Events events) {
+    ManagingSites(UnitOfWork unitOfWork, SiteQueries siteQueries, Partners partners, Events events) {
         this.unitOfWork = unitOfWork;
-        this.sites = sites;
+        this.siteQueries = siteQueries;
         this.partners = partners;
         this.events = events;
     }
@@ -40,7 +40,7 @@ public class ManagingSites {
     /** By name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
     public List<Site> all() {
-        return sites.all(unitOfWork.user().organisation());
+        return siteQueries.all(unitOfWork.user().organisation());
     }
 
     /**
@@ -59,7 +59,7 @@ public class ManagingSites {
     }
 
     private SiteChanges draft(Session session, PartnerDirectory known) {
-        return new SiteChanges(new SiteRows(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
+        return new SiteChanges(new SiteRepository(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
     }
 
     ListOutcome change(Consumer<SiteChanges> forms, ImportRun run) {
@@ -79,7 +79,7 @@ public class ManagingSites {
     }
 
     private void store(Session session, List<Site> changed) {
-        new SiteRows(session).store(changed);
+        new SiteRepository(session).store(changed);
         changed.stream()
                 .filter(site -> site.party().isEmpty())
                 .findFirst()
@@ -94,7 +94,7 @@ public class ManagingSites {
     public boolean close(String id) {
         return unitOfWork.inOwnDatabase(session -> {
             Sql editable = Sql.of("id = ? AND copied = 0", Sql.ascii(id));
-            if (new SiteRows(session).where(editable).isEmpty()) {
+            if (new SiteRepository(session).where(editable).isEmpty()) {
                 return false;
             }
             Sql.of("UPDATE site SET closed = 1 WHERE ?", editable).execute(session);

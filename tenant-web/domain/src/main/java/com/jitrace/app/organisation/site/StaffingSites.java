@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
 public class StaffingSites {
     private final UnitOfWork unitOfWork;
     private final Team team;
-    private final Sites sites;
+    private final SiteQueries siteQueries;
     private final SecurityLog log;
 
     @Inject
-    StaffingSites(UnitOfWork unitOfWork, Team team, Sites sites, SecurityLog log) {
+    StaffingSites(UnitOfWork unitOfWork, Team team, SiteQueries siteQueries, SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.team = team;
-        this.sites = sites;
+        this.siteQueries = siteQueries;
         this.log = log;
     }
 
@@ -62,7 +62,7 @@ public class StaffingSites {
         SignedIn admin = team.leader();
         Optional<Team.Member> member =
                 active().stream().filter(one -> one.id().equals(account)).findFirst();
-        Optional<Site> found = sites.open(admin.organisation(), site);
+        Optional<Site> found = siteQueries.open(admin.organisation(), site);
         if (member.isEmpty() || (found.isEmpty() && !site.isEmpty())) {
             return false;
         }

@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.VersionCommitter;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public class PassportAuthors {
     private final Organisations organisations;
     private final Partnerships partnerships;
     private final DeclaredPassports declared;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SubjectNames names;
 
     @Inject
@@ -39,13 +39,13 @@ public class PassportAuthors {
             Organisations organisations,
             Partnerships partnerships,
             DeclaredPassports declared,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             SubjectNames names) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partnerships = partnerships;
         this.declared = declared;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.names = names;
     }
 
@@ -102,7 +102,7 @@ public class PassportAuthors {
                                 .filter(type -> type.pack().id().equals(permit.pack()))
                                 .toList(),
                         Optional.of(permit),
-                        unitOfWork.inDatabaseOf(brand, session -> model.authorisationsOf(session, party.id())).stream()
+                        unitOfWork.inDatabaseOf(brand, session -> readModelQueries.authorisationsOf(session, party.id())).stream()
                                 .filter(one -> one.from() <= now && one.lasts(now))
                                 .toList()));
     }

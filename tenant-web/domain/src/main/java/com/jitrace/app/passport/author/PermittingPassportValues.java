@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -41,7 +41,7 @@ public class PermittingPassportValues {
         return !faults.isEmpty()
                 ? faults
                 : unitOfWork.inOwnDatabase(session -> {
-                    Optional<String> partner = new PartnerRows(session).name(permit.party());
+                    Optional<String> partner = new PartnershipRepository(session).name(permit.party());
                     partner.ifPresent(name -> store(session, permit, name));
                     return partner.isPresent()
                             ? List.of()

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.passport.version.PassportVersions;
-import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.passport.version.PassportVersionRepository;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,14 +48,14 @@ class SubjectNames {
     private final UnitOfWork unitOfWork;
     private final PassportSubjects subjects;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    SubjectNames(UnitOfWork unitOfWork, PassportSubjects subjects, CodeLookup codeLookup, ReadModel model) {
+    SubjectNames(UnitOfWork unitOfWork, PassportSubjects subjects, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Texts that name nothing, or several items, are left out. */
@@ -112,12 +112,12 @@ class SubjectNames {
     private Map<String, List<NumberedItem>> numbered(PassportAuthor author, List<String> serials) {
         List<NumberedItem> recorded = unitOfWork.readDatabaseOf(
                 unitOfWork.user().organisation(),
-                session -> Parts.withSerials(serials).list(session, NumberedItem.class));
+                session -> PartRepository.withSerials(serials).list(session, NumberedItem.class));
         List<NumberedItem> described = unitOfWork.readDatabaseOf(
                 author.brand(),
-                session -> PassportVersions.withSerials(serials).list(session, NumberedItem.class).stream()
+                session -> PassportVersionRepository.withSerials(serials).list(session, NumberedItem.class).stream()
                         .filter(item -> author.isBrand()
-                                || model.concerns(
+                                || readModelQueries.concerns(
                                         session,
                                         item.ref(),
                                         new Run.Span(item.itemIndex(), item.itemIndex()),

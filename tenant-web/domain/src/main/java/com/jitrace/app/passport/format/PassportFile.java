@@ -4,7 +4,7 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
@@ -128,18 +128,18 @@ public final class PassportFile {
     }
 
     public static boolean hasCodes(FieldFile file) {
-        return file.has(CODE) || file.has(PassportVersions.SERIAL_FIELD);
+        return file.has(CODE) || file.has(PassportVersionRepository.SERIAL_FIELD);
     }
 
     /** Whether only the passport's own field for a serial says which item the row is about. */
     public static boolean isNamedBySerial(FieldRow row, String otherwise) {
         return (row.text(CODE) + row.text(SUBJECT) + otherwise).isEmpty()
-                && !row.text(PassportVersions.SERIAL_FIELD).isEmpty();
+                && !row.text(PassportVersionRepository.SERIAL_FIELD).isEmpty();
     }
 
     /** @param otherwise for a row that names nothing */
     public static String subjectOf(FieldRow row, String otherwise) {
-        String code = row.text(isNamedBySerial(row, otherwise) ? PassportVersions.SERIAL_FIELD : CODE);
+        String code = row.text(isNamedBySerial(row, otherwise) ? PassportVersionRepository.SERIAL_FIELD : CODE);
         if ((row.text(GTIN) + row.text(LOT) + code).isEmpty()) {
             return row.text(SUBJECT).isEmpty() ? otherwise : row.text(SUBJECT);
         }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -42,7 +42,7 @@ public class GrantingPassportAccess {
     private final PassportSubjects subjects;
     private final SecurityLog log;
     private final RandomGenerator random;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
     GrantingPassportAccess(
@@ -50,12 +50,12 @@ public class GrantingPassportAccess {
             PassportSubjects subjects,
             SecurityLog log,
             RandomGenerator random,
-            Grantors grantors) {
+            GrantorQueries grantorQueries) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.log = log;
         this.random = random;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     /**
@@ -66,7 +66,7 @@ public class GrantingPassportAccess {
         Caller.requireRecentFactor();
         Optional<PassportSubject> covered = subjects.find(unitOfWork.user().organisation(), subject);
         List<FieldFault> faults = new ArrayList<>();
-        Optional<Grantor> grantor = grantors.of(unitOfWork.user());
+        Optional<Grantor> grantor = grantorQueries.of(unitOfWork.user());
         if (grantor.isEmpty()) {
             faults.add(FieldFault.of("holder", "passports.grant-federated"));
         }
@@ -130,13 +130,13 @@ public class GrantingPassportAccess {
 
     /** Whether it opens nothing until an administrator confirms it. */
     public boolean isSuspended(PassportGrant grant) {
-        return !grantors.holds(grant.grantor());
+        return !grantorQueries.holds(grant.grantor());
     }
 
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         Caller.requireRecentFactor();
-        return change(id, grantors.required(unitOfWork.user()).assignments(), SecurityEvent.Kind.PASSPORT_GRANTED);
+        return change(id, grantorQueries.required(unitOfWork.user()).assignments(), SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */

@@ -2,7 +2,7 @@ package com.jitrace.app.passport.grant;
 
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,13 +19,13 @@ import java.util.Optional;
 @ApplicationScoped
 public class PassportKeys implements LastingAccess {
     private final Databases databases;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
     private final Clock clock;
 
     @Inject
-    PassportKeys(Databases databases, Grantors grantors, Clock clock) {
+    PassportKeys(Databases databases, GrantorQueries grantorQueries, Clock clock) {
         this.databases = databases;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
         this.clock = clock;
     }
 
@@ -36,7 +36,7 @@ public class PassportKeys implements LastingAccess {
         return databases
                 .read(subject.brand(), session -> PassportGrant.inForce(session, clock.millis(), ofKey))
                 .stream()
-                .filter(grant -> grantors.holds(grant.grantor()))
+                .filter(grant -> grantorQueries.holds(grant.grantor()))
                 .map(PassportGrant::audience)
                 .findFirst();
     }

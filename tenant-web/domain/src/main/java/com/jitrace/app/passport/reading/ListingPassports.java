@@ -17,7 +17,7 @@ import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.version.PassportVersion;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -56,15 +56,15 @@ public class ListingPassports {
 
     private final UnitOfWork unitOfWork;
     private final PassportSubjects subjects;
-    private final PassportVersions versions;
+    private final PassportVersionRepository passportVersionRepository;
     private final PassportAuthors authors;
 
     @Inject
     ListingPassports(
-            UnitOfWork unitOfWork, PassportSubjects subjects, PassportVersions versions, PassportAuthors authors) {
+            UnitOfWork unitOfWork, PassportSubjects subjects, PassportVersionRepository passportVersionRepository, PassportAuthors authors) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
-        this.versions = versions;
+        this.passportVersionRepository = passportVersionRepository;
         this.authors = authors;
     }
 
@@ -148,7 +148,7 @@ public class ListingPassports {
                         brand.brand(), rows.stream().map(this::identifier).toList())
                 .values();
         return unitOfWork.inOwnDatabase(session -> {
-            Map<String, PassportVersion> latest = versions.latestByKey(
+            Map<String, PassportVersion> latest = passportVersionRepository.latestByKey(
                     session, found.stream().flatMap(one -> one.keys().stream()).collect(Collectors.toSet()));
             return found.stream()
                     .map(subject -> {
@@ -191,13 +191,13 @@ public class ListingPassports {
                 .map(subject -> unitOfWork.inDatabaseOf(author.brand(), session -> {
                     Optional<PassportDraft> draft =
                             PassportDraft.of(session, subject).filter(any -> author.isBrand());
-                    String chosen = versions.packOf(session, subject.productId())
+                    String chosen = passportVersionRepository.packOf(session, subject.productId())
                             .or(() -> draft.map(PassportDraft::pack))
                             .orElse(pack);
                     return new OwnPassport(
                             author,
                             subject,
-                            versions.latest(session, subject.keys()),
+                            passportVersionRepository.latest(session, subject.keys()),
                             type(author, chosen),
                             attributes(session, subject),
                             draft);

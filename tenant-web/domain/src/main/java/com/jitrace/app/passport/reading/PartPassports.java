@@ -8,7 +8,7 @@ import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.supply.assembly.ShownParts;
+import com.jitrace.app.supply.assembly.ShownPartQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public class PartPassports {
         databases
                 .read(
                         item.brand(),
-                        session -> new ShownParts(session)
+                        session -> new ShownPartQueries(session)
                                 .withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
                 .forEach(name -> revealing
                         .item(item.brand(), name.batch(), name.index())

@@ -10,7 +10,7 @@ import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Audience;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.passport.version.PassportVersion;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,7 +26,7 @@ public class ReadingPassports {
 
     private final Databases databases;
     private final PassportSubjects subjects;
-    private final PassportVersions versions;
+    private final PassportVersionRepository passportVersionRepository;
     private final ChainGateway chain;
     private final PassportKeys keys;
 
@@ -34,12 +34,12 @@ public class ReadingPassports {
     ReadingPassports(
             Databases databases,
             PassportSubjects subjects,
-            PassportVersions versions,
+            PassportVersionRepository passportVersionRepository,
             ChainGateway chain,
             PassportKeys keys) {
         this.databases = databases;
         this.subjects = subjects;
-        this.versions = versions;
+        this.passportVersionRepository = passportVersionRepository;
         this.chain = chain;
         this.keys = keys;
     }
@@ -62,7 +62,7 @@ public class ReadingPassports {
         Optional<Audience> granted = key.isBlank() ? Optional.of(Audience.PUBLIC) : keys.audience(key, subject);
         Audience audience = granted.orElse(Audience.PUBLIC);
         List<PassportVersion> layers =
-                databases.read(subject.brand(), session -> versions.finalAt(session, subject.keys(), at, audience));
+                databases.read(subject.brand(), session -> passportVersionRepository.finalAt(session, subject.keys(), at, audience));
         if (layers.isEmpty()) {
             return new PassportReading.NoPassport();
         }
@@ -74,15 +74,15 @@ public class ReadingPassports {
     public boolean hasAny(String gtin) {
         return subjects.find(new ProductIdentifier(gtin, "", ""))
                 .filter(model -> databases.read(
-                        model.brand(), session -> versions.hasAny(session, model.productId(), Granularity.values())))
+                        model.brand(), session -> passportVersionRepository.hasAny(session, model.productId(), Granularity.values())))
                 .isPresent();
     }
 
     /** This version and those before it, newest first. */
-    public List<PassportVersions.Revision> history(Passport passport) {
+    public List<PassportVersionRepository.Revision> history(Passport passport) {
         return databases.read(
                 passport.subject().brand(),
-                session -> versions.history(
+                session -> passportVersionRepository.history(
                         session, passport.subject().keys(), passport.newest().writtenAt()));
     }
 
@@ -94,9 +94,9 @@ public class ReadingPassports {
     /** The path of the item's passport page, if it has one. Cached, unless only lots or items of its product have versions. Call it outside a transaction. */
     public Optional<String> pageOf(IssuedItem item) {
         boolean exists = databases.read(
-                        item.brand(), session -> versions.hasAny(session, item.productId(), Granularity.values()))
+                        item.brand(), session -> passportVersionRepository.hasAny(session, item.productId(), Granularity.values()))
                 && (databases.read(
-                                item.brand(), session -> versions.hasAny(session, item.productId(), Granularity.MODEL))
+                                item.brand(), session -> passportVersionRepository.hasAny(session, item.productId(), Granularity.MODEL))
                         || read(item.code().value(), NEWEST, "") instanceof PassportReading.Shown);
         return exists
                 ? Optional.of(new ProductIdentifier(

@@ -1,7 +1,7 @@
 package com.jitrace.app.passport.reading;
 
 import com.jitrace.app.extension.InstalledPacks;
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.PhraseBook;
@@ -25,12 +25,12 @@ public class TranslatingPassports {
     }
 
     private final InstalledPacks packs;
-    private final BrandPhrases phrases;
+    private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
-    TranslatingPassports(InstalledPacks packs, BrandPhrases phrases) {
+    TranslatingPassports(InstalledPacks packs, BrandPhraseRepository brandPhraseRepository) {
         this.packs = packs;
-        this.phrases = phrases;
+        this.brandPhraseRepository = brandPhraseRepository;
     }
 
     public PassportWords of(Passport passport, Language language) {
@@ -49,7 +49,7 @@ public class TranslatingPassports {
                 });
         return new PassportWords(
                 labels,
-                phrases.of(
+                brandPhraseRepository.of(
                         passport.subject().brand(),
                         passport.values().stream()
                                 .map(Passport.FieldValue::value)

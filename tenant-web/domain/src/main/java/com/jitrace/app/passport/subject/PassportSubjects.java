@@ -6,11 +6,11 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.code.RevealingCodes;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,18 +32,18 @@ import org.hibernate.Session;
 public class PassportSubjects {
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final Lots lots;
-    private final ReadModel readModel;
+    private final LotRepository lotRepository;
+    private final ReadModelQueries readModelQueries;
     private final RevealingCodes revealing;
 
     @Inject
     PassportSubjects(
-            Databases databases, CodeLookup codeLookup, Lots lots, ReadModel readModel, RevealingCodes revealing) {
+            Databases databases, CodeLookup codeLookup, LotRepository lotRepository, ReadModelQueries readModelQueries, RevealingCodes revealing) {
         this.revealing = revealing;
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.lots = lots;
-        this.readModel = readModel;
+        this.lotRepository = lotRepository;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Among the goods of all brands that have passports. */
@@ -127,7 +127,7 @@ public class PassportSubjects {
         IntSummaryStatistics indexes =
                 items.stream().mapToInt(IssuedItem::index).summaryStatistics();
         NavigableMap<Integer, String> lotFrom = new TreeMap<>(Map.of(0, ""));
-        for (Run run : readModel.runs(session, first.ref(), indexes.getMin(), indexes.getMax())) {
+        for (Run run : readModelQueries.runs(session, first.ref(), indexes.getMin(), indexes.getMax())) {
             lotFrom.put(run.first(), run.state().lot());
             lotFrom.putIfAbsent(run.last() + 1, "");
         }
@@ -137,7 +137,7 @@ public class PassportSubjects {
                     String lot = Objects.requireNonNull(lotFrom.floorEntry(item.index()))
                             .getValue();
                     String label = labels.computeIfAbsent(
-                            lot, id -> lots.label(session, id).orElse(""));
+                            lot, id -> lotRepository.label(session, id).orElse(""));
                     return new PassportSubject(
                             item.brand(),
                             model.productName(),
@@ -195,7 +195,7 @@ public class PassportSubjects {
     }
 
     private Optional<PassportSubject> lot(Session session, PassportSubject model, String label) {
-        return lots.labelled(session, label).stream()
+        return lotRepository.labelled(session, label).stream()
                 .filter(lot -> lot.productId().equals(model.key()))
                 .min(Comparator.comparing(lot -> !lot.label().equals(label)))
                 .map(lot -> new PassportSubject(

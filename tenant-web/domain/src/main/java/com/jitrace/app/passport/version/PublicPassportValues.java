@@ -18,13 +18,13 @@ class PublicPassportValues implements PassportValues {
             new QueryCache.Query<>(values -> 4 * values.toString().length(), "passport_version", "rm_lot");
 
     private final DeclaredPassports declared;
-    private final PassportVersions versions;
+    private final PassportVersionRepository passportVersionRepository;
     private final QueryCache cache;
 
     @Inject
-    PublicPassportValues(DeclaredPassports declared, PassportVersions versions, QueryCache cache) {
+    PublicPassportValues(DeclaredPassports declared, PassportVersionRepository passportVersionRepository, QueryCache cache) {
         this.declared = declared;
-        this.versions = versions;
+        this.passportVersionRepository = passportVersionRepository;
         this.cache = cache;
     }
 
@@ -39,7 +39,7 @@ class PublicPassportValues implements PassportValues {
                 COMMON,
                 List.of(pack, keys),
                 () -> Map.copyOf(PassportVersion.overlay(
-                        ofPack(pack, versions.finalAt(brand, keys, Long.MAX_VALUE, Audience.PUBLIC)))));
+                        ofPack(pack, passportVersionRepository.finalAt(brand, keys, Long.MAX_VALUE, Audience.PUBLIC)))));
     }
 
     @Override
@@ -47,7 +47,7 @@ class PublicPassportValues implements PassportValues {
         if (declared.ofPack(pack).isEmpty()) {
             return Map.of();
         }
-        return versions.ofItems(brand, pack, ref, first, last);
+        return passportVersionRepository.ofItems(brand, pack, ref, first, last);
     }
 
     private static List<PassportVersion> ofPack(String pack, List<PassportVersion> all) {

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -41,7 +41,7 @@ public class VersionCommitter {
     public record NewVersion(
             PassportSubject subject, PassportSchema schema, Map<String, String> values, boolean archived) {
         private String serial() {
-            String serial = values.getOrDefault(PassportVersions.SERIAL_FIELD, "");
+            String serial = values.getOrDefault(PassportVersionRepository.SERIAL_FIELD, "");
             return subject.granularity() == Granularity.ITEM && serial.length() <= SERIAL_CHARACTERS_MAX ? serial : "";
         }
     }
@@ -62,13 +62,13 @@ public class VersionCommitter {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final Outbox outbox;
 
     @Inject
-    VersionCommitter(UnitOfWork unitOfWork, Documents documents, Outbox outbox) {
+    VersionCommitter(UnitOfWork unitOfWork, DocumentRepository documentRepository, Outbox outbox) {
         this.unitOfWork = unitOfWork;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.outbox = outbox;
     }
 
@@ -120,7 +120,7 @@ public class VersionCommitter {
 
     private StoredSchema store(Session session, PassportSchema schema) {
         return new StoredSchema(
-                documents.storeDocument(session, schema.json()),
+                documentRepository.storeDocument(session, schema.json()),
                 schema.fields().stream().collect(Collectors.toMap(FieldDefinition::id, FieldDefinition::access)));
     }
 

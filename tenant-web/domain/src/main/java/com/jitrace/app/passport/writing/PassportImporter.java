@@ -15,7 +15,7 @@ import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportVersion;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
@@ -52,7 +52,7 @@ public class PassportImporter implements Importer {
         WritingPassports.Located located() {
             PassportChange change = PassportFile.changeOf(row);
             if (serialOnlyNames) {
-                change.values().remove(PassportVersions.SERIAL_FIELD);
+                change.values().remove(PassportVersionRepository.SERIAL_FIELD);
             }
             return new WritingPassports.Located(subject, change);
         }
@@ -141,13 +141,13 @@ public class PassportImporter implements Importer {
             PassportSubject subject = found.byText().get(names.get(at));
             if (subject != null) {
                 located.add(new SubjectRow(
-                        subject, row, bySerial && !found.author().writes(PassportVersions.SERIAL_FIELD)));
+                        subject, row, bySerial && !found.author().writes(PassportVersionRepository.SERIAL_FIELD)));
             } else if (bySerial) {
                 // programs know such a row by this code
                 check.fault(row.fault(
-                                PassportVersions.SERIAL_FIELD,
+                                PassportVersionRepository.SERIAL_FIELD,
                                 "passports.serial-unknown",
-                                row.text(PassportVersions.SERIAL_FIELD))
+                                row.text(PassportVersionRepository.SERIAL_FIELD))
                         .withCode("passports.only-items"));
             } else {
                 check.fault(WritingPassports.unknown(names.get(at)).inLine(row.line()));

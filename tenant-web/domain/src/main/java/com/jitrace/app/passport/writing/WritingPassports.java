@@ -13,7 +13,7 @@ import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.version.PassportVersion;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
@@ -44,7 +44,7 @@ public class WritingPassports {
     private final UnitOfWork unitOfWork;
     private final PassportAuthors authors;
     private final PassportSubjects subjects;
-    private final PassportVersions versions;
+    private final PassportVersionRepository passportVersionRepository;
     private final VersionCommitter committer;
 
     @Inject
@@ -52,12 +52,12 @@ public class WritingPassports {
             UnitOfWork unitOfWork,
             PassportAuthors authors,
             PassportSubjects subjects,
-            PassportVersions versions,
+            PassportVersionRepository passportVersionRepository,
             VersionCommitter committer) {
         this.unitOfWork = unitOfWork;
         this.authors = authors;
         this.subjects = subjects;
-        this.versions = versions;
+        this.passportVersionRepository = passportVersionRepository;
         this.committer = committer;
     }
 
@@ -240,7 +240,7 @@ public class WritingPassports {
 
     List<FieldFault> otherPacks(Session session, DeclaredPassport declared, List<String> products) {
         return products.stream()
-                .flatMap(product -> versions.packOf(session, product).stream())
+                .flatMap(product -> passportVersionRepository.packOf(session, product).stream())
                 .filter(pack -> !pack.equals(declared.pack().id()))
                 .map(pack -> FieldFault.of("pack", "passports.other-pack", pack))
                 .toList();
@@ -248,7 +248,7 @@ public class WritingPassports {
 
     /** The newest versions of these subjects, their lots and their models. */
     Map<String, PassportVersion> stored(Session session, List<Located> located) {
-        return versions.latestByKey(
+        return passportVersionRepository.latestByKey(
                 session,
                 located.stream().flatMap(one -> one.subject().keys().stream()).collect(Collectors.toSet()));
     }

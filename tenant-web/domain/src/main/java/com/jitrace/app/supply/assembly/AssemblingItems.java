@@ -12,10 +12,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.BlockedParts;
-import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.spi.Finding;
@@ -66,7 +66,7 @@ public class AssemblingItems {
     private final LotPicker picker;
     private final BenchMovements movements;
     private final CountedFlows flows;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     AssemblingItems(
@@ -75,8 +75,8 @@ public class AssemblingItems {
             LotPicker picker,
             BenchMovements movements,
             CountedFlows flows,
-            ReadModel model) {
-        this.model = model;
+            ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.picker = picker;
@@ -142,7 +142,7 @@ public class AssemblingItems {
         return unitOfWork.inDatabaseOf(
                 item.brand(),
                 session -> built.and(
-                                new PartRefusals(new BlockedParts(session, model), unitOfWork.now(), region).of(bench))
+                                new PartRefusals(new BlockedParts(session, readModelQueries), unitOfWork.now(), region).of(bench))
                         .withUsed(new PartHistory(session, bench).used()));
     }
 
@@ -155,7 +155,7 @@ public class AssemblingItems {
     /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
     private List<Refusal> heldByBuilder(AssemblySnapshot bench) {
         return unitOfWork.inOwnDatabase(session -> {
-            Holds holds = new Holds(session);
+            PartHoldRepository holds = new PartHoldRepository(session);
             List<Refusal> held = new ArrayList<>();
             bench.parts().stream()
                     .filter(part -> !holds.on(part.state().lot(), part.ref(), part.index(), part.index())
@@ -171,7 +171,7 @@ public class AssemblingItems {
     /** The bill comes from the brand's database, also when another organisation builds the product. */
     private Bill bill(AssemblySnapshot.Piece item) {
         return unitOfWork
-                .inDatabaseOf(item.brand(), session -> new Bills(session).of(item.productId()))
+                .inDatabaseOf(item.brand(), session -> new BillOfMaterialRepository(session).of(item.productId()))
                 .orElse(new Bill(item.productId(), 0, List.of()));
     }
 

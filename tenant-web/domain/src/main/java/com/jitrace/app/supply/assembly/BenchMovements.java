@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ranges;
@@ -119,7 +119,7 @@ class BenchMovements {
     /** @param lot its id on the chain */
     Recorded count(Party party, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
-        Set<String> product = unitOfWork.inOwnDatabase(session -> new Genealogy(session)
+        Set<String> product = unitOfWork.inOwnDatabase(session -> new PartQueries(session)
                 .lot(lot)
                 .map(found -> Set.of(found.productId()))
                 .orElse(Set.of()));

@@ -10,10 +10,10 @@ import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,7 @@ class BenchReader {
     private final UnitOfWork unitOfWork;
     private final VisibleCodes visibleCodes;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CountedLots lots;
 
     @Inject
@@ -44,12 +44,12 @@ class BenchReader {
             UnitOfWork unitOfWork,
             VisibleCodes visibleCodes,
             CodeLookup codeLookup,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             CountedLots lots) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.lots = lots;
     }
 
@@ -115,7 +115,7 @@ class BenchReader {
         Inside known = unitOfWork.inDatabaseOf(self, session -> {
             Map<String, Long> byRef = new TreeMap<>();
             Map<String, Long> byProduct = new TreeMap<>();
-            Genealogy genealogy = new Genealogy(session);
+            PartQueries genealogy = new PartQueries(session);
             genealogy.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
                     .filter(PartUse::inside)
                     .forEach(use -> byRef.merge(use.ref(), (long) use.count(), Long::sum));
@@ -142,7 +142,7 @@ class BenchReader {
 
     private AssemblySnapshot.Piece piece(Session session, Set<String> own, NamedPart part) {
         IssuedBatch batch = part.batch();
-        ItemState state = model.state(session, batch.ref(), part.index());
+        ItemState state = readModelQueries.state(session, batch.ref(), part.index());
         boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();
         return new AssemblySnapshot.Piece(
                 part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held);

@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.hold.BlockedContents;
-import com.jitrace.app.sync.readmodel.Genealogy;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -26,13 +26,13 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 class BlockedContentsRule implements MovementRule {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
 
     @Inject
-    BlockedContentsRule(Databases databases, ReadModel model, QueryCache cache) {
+    BlockedContentsRule(Databases databases, ReadModelQueries readModelQueries, QueryCache cache) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.cache = cache;
     }
 
@@ -61,15 +61,15 @@ class BlockedContentsRule implements MovementRule {
                 brand,
                 session -> cache.get(
                         session,
-                        Genealogy.HAS_CONTENTS,
+                        PartQueries.HAS_CONTENTS,
                         List.of(ref),
-                        () -> new Genealogy(session).hasContents(ref)))) {
+                        () -> new PartQueries(session).hasContents(ref)))) {
             return IntStream.empty();
         }
         List<Ranges.Range> ranges = items.ranges().ranges();
         BitSet blocked = databases.of(
                 brand,
-                session -> new BlockedContents(session, model)
+                session -> new BlockedContents(session, readModelQueries)
                         .among(
                                 ref,
                                 new Run.Span(

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -35,7 +35,7 @@ class CountedFlows {
     private final Organisations organisations;
     private final Partners partners;
     private final BenchMovements movements;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
     CountedFlows(
@@ -44,8 +44,8 @@ class CountedFlows {
             Organisations organisations,
             Partners partners,
             BenchMovements movements,
-            Lots lots) {
-        this.lots = lots;
+            LotRepository lotRepository) {
+        this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
         this.organisations = organisations;
@@ -62,7 +62,7 @@ class CountedFlows {
             return refused(product, "assembly.bill-product");
         }
         Optional<LocalDate> known = unitOfWork.inOwnDatabase(session ->
-                lots.find(session, product, label).flatMap(lot -> lot.days().expires()));
+                lotRepository.find(session, product, label).flatMap(lot -> lot.days().expires()));
         if (!flow.expires().isBlank()
                 && (flow.lastDay().isEmpty() || (known.isPresent() && !known.equals(flow.lastDay())))) {
             return new Recorded.NotRecorded(List.of(
@@ -89,7 +89,7 @@ class CountedFlows {
     private Recorded record(
             OrganisationId brand,
             AssemblyRecorder.Flow flow,
-            Function<MaterialUnits, MaterialUnit> unit,
+            Function<MaterialRepository, MaterialUnit> unit,
             BiFunction<Party, AssemblyRecorder.Flow, Recorded> count) {
         if (flow.typed().isEmpty() && (flow.quantity() < 1 || flow.quantity() > Limits.NUMBER_MAX)) {
             return refused("", "assembly.quantity");
@@ -104,7 +104,7 @@ class CountedFlows {
             return refused("", "capture.not-a-partner");
         }
         long quantity = CountedLots.count(
-                unitOfWork.readDatabaseOf(brand, session -> unit.apply(new MaterialUnits(session))),
+                unitOfWork.readDatabaseOf(brand, session -> unit.apply(new MaterialRepository(session))),
                 flow.quantity(),
                 flow.typed());
         if (quantity == 0) {

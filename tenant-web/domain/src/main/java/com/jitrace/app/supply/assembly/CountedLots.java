@@ -2,9 +2,9 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
@@ -43,13 +43,13 @@ public class CountedLots {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
-    CountedLots(UnitOfWork unitOfWork, Organisations organisations, Lots lots) {
+    CountedLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
     }
 
     /** The ids of the parties whose stock counts as this organisation's. Call it outside transactions. */
@@ -66,21 +66,21 @@ public class CountedLots {
 
     /** Of several products' lots with one label, the one in stock is meant. */
     AssemblySnapshot.Counted counted(Session session, Set<String> own, AssemblyRecorder.Amount some) {
-        Genealogy genealogy = new Genealogy(session);
+        PartQueries genealogy = new PartQueries(session);
         ToLongFunction<String> there = id -> own.stream()
                 .flatMap(party -> genealogy.stock(id, party).stream())
                 .mapToLong(CountedStock::qty)
                 .sum();
         String lot = some.lot().matches("[0-9a-f]{32}")
                 ? some.lot()
-                : lots.labelled(session, some.lot().trim()).stream()
+                : lotRepository.labelled(session, some.lot().trim()).stream()
                         .map(ProductionLot::id)
                         .min(Comparator.comparing(id -> there.applyAsLong(id) == 0))
                         .orElse(some.lot());
         return new AssemblySnapshot.Counted(
                 lot,
                 genealogy.lot(Sql.ascii(lot)).map(CertifiedLot::productId).orElse(""),
-                count(new MaterialUnits(session).ofLot(lot), some.quantity(), some.typed()),
+                count(new MaterialRepository(session).ofLot(lot), some.quantity(), some.typed()),
                 there.applyAsLong(Sql.ascii(lot)));
     }
 
@@ -89,7 +89,7 @@ public class CountedLots {
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .flatMap(party -> {
                     List<CountedStock> held =
-                            unitOfWork.inOwnDatabase(session -> new Genealogy(session).stockAt(party.id()));
+                            unitOfWork.inOwnDatabase(session -> new PartQueries(session).stockAt(party.id()));
                     return held.isEmpty()
                             ? Stream.empty()
                             : unitOfWork
@@ -111,7 +111,7 @@ public class CountedLots {
                 own.map(ProductionLot::label).orElse(""),
                 own.map(ProductionLot::productId).orElse(""),
                 some.qty(),
-                new MaterialUnits(session).ofLot(some.lot()),
+                new MaterialRepository(session).ofLot(some.lot()),
                 lot.map(ProductionLot::days).orElse(LotDays.NONE));
     }
 
@@ -120,7 +120,7 @@ public class CountedLots {
         return !id.matches("[0-9a-f]{32}")
                 ? id
                 : unitOfWork
-                        .inOwnDatabase(session -> lots.label(session, id))
+                        .inOwnDatabase(session -> lotRepository.label(session, id))
                         .or(() ->
                                 organisations
                                         .parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -52,19 +52,19 @@ public class DesigningProducts {
                 user.required().organisation(),
                 session -> catalogue
                         .find(session, product)
-                        .map(known -> new Bills(session).of(product).orElse(new Bill(product, 0, List.of()))));
+                        .map(known -> new BillOfMaterialRepository(session).of(product).orElse(new Bill(product, 0, List.of()))));
     }
 
     /** The unit in which the lines of this part number count. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MaterialUnit unit(String part) {
-        return databases.read(user.required().organisation(), session -> new MaterialUnits(session).ofProduct(part));
+        return databases.read(user.required().organisation(), session -> new MaterialRepository(session).ofProduct(part));
     }
 
     /** Every version of a product's bill, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<BillOfMaterial> versions(String product) {
-        return databases.of(user.required().organisation(), session -> new Bills(session).versions(product));
+        return databases.of(user.required().organisation(), session -> new BillOfMaterialRepository(session).versions(product));
     }
 
     /** A preview for the brand: the parts that the product's page would show for an item built today according to the bill. */
@@ -73,7 +73,7 @@ public class DesigningProducts {
         long now = clock.millis();
         return databases.of(
                 user.required().organisation(),
-                session -> new Bills(session)
+                session -> new BillOfMaterialRepository(session)
                         .of(product).map(Bill::lines).orElse(List.of()).stream()
                                 .filter(Bill.Line::shown)
                                 .map(line -> new ShownPart(
@@ -99,7 +99,7 @@ public class DesigningProducts {
             return new NotSaved(fault.get());
         }
         return databases.of(who.organisation(), session -> {
-            Bills bills = new Bills(session);
+            BillOfMaterialRepository bills = new BillOfMaterialRepository(session);
             if (catalogue.find(session, product).isEmpty()) {
                 return new NotSaved("assembly.bill-product");
             } else if (!lines.stream()

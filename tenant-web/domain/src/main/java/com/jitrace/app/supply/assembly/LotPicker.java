@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
@@ -8,12 +8,12 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.BlockedParts;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
 import com.jitrace.chain.entry.ItemName;
@@ -45,16 +45,16 @@ class LotPicker {
             AssemblingItems.Scanned scanned, List<ItemName> pieces, Set<String> products, List<Refusal> refusals) {}
 
     private final Organisations organisations;
-    private final ReadModel model;
-    private final Lots lots;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
 
     private final Outbox outbox;
 
     @Inject
-    LotPicker(Organisations organisations, ReadModel model, Lots lots, Outbox outbox) {
+    LotPicker(Organisations organisations, ReadModelQueries readModelQueries, LotRepository lotRepository, Outbox outbox) {
         this.organisations = organisations;
-        this.model = model;
-        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
 
         this.outbox = outbox;
     }
@@ -92,8 +92,8 @@ class LotPicker {
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
             List<StoredRecord> records = amount.quantity() > 0
-                            && lots.labelled(session, amount.lot().trim()).isEmpty()
-                    ? new Parts(session).numbered(amount.lot().trim())
+                            && lotRepository.labelled(session, amount.lot().trim()).isEmpty()
+                    ? new PartRepository(session).numbered(amount.lot().trim())
                     : List.of();
             if (records.isEmpty()) {
                 counted.add(amount);
@@ -134,10 +134,10 @@ class LotPicker {
 
     private BitSet usable(Session session, Set<String> own, String ref) {
         BitSet free = new BitSet();
-        BlockedParts blocked = new BlockedParts(session, model);
+        BlockedParts blocked = new BlockedParts(session, readModelQueries);
         String product =
-                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
-        for (Run run : model.runs(session, ref)) {
+                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+        for (Run run : readModelQueries.runs(session, ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)
                     && own.contains(state.custodian())

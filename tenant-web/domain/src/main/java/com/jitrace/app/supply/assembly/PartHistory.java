@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.recording.AssemblySnapshot;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
@@ -22,7 +22,7 @@ record PartHistory(Session session, AssemblySnapshot bench) {
                     IntSummaryStatistics indexes = parts.stream()
                             .mapToInt(AssemblySnapshot.Piece::index)
                             .summaryStatistics();
-                    BitSet used = new Genealogy(session)
+                    BitSet used = new PartQueries(session)
                             .used(parts.getFirst().ref(), new Run.Span(indexes.getMin(), indexes.getMax()));
                     return parts.stream().filter(part -> used.get(part.index())).map(AssemblySnapshot.Piece::code);
                 })

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
@@ -46,9 +46,9 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         REMAINS
     }
 
-    Optional<Refusal> obstacle(Session session, ReadModel model, long now) {
-        ItemState spare = model.state(session, newPart.ref(), newPart.index());
-        if (new Genealogy(session)
+    Optional<Refusal> obstacle(Session session, ReadModelQueries readModelQueries, long now) {
+        ItemState spare = readModelQueries.state(session, newPart.ref(), newPart.index());
+        if (new PartQueries(session)
                 .inside(oldPart.ref(), new Run.Span(oldPart.index(), oldPart.index()), item.ref(), item.index())
                 .isEmpty()) {
             return refusal(oldPart, "repair.not-inside");
@@ -57,14 +57,14 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                 || !spare.addressee().isEmpty()) {
             return refusal(newPart, "assembly.not-here");
         }
-        return new PartRefusals(new BlockedParts(session, model), now, "")
+        return new PartRefusals(new BlockedParts(session, readModelQueries), now, "")
                 .of(newPart, spare)
                 .or(() -> isInside || fits(session) ? Optional.empty() : refusal(newPart, "repair.other-part"));
     }
 
     /** The same part number, or one of the present bill if that no longer has the old one. */
     private boolean fits(Session session) {
-        List<String> designed = new Bills(session)
+        List<String> designed = new BillOfMaterialRepository(session)
                 .of(item.productId()).stream()
                         .flatMap(bill -> bill.lines().stream())
                         .map(Bill.Line::part)
@@ -74,33 +74,33 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     }
 
     /** The chain lifts a recall for one item only where that was recalled by its number. */
-    RecallAfterSwap recall(Session session, ReadModel model) {
-        List<RecallFlag> ofItem = recalls(session, model, item);
+    RecallAfterSwap recall(Session session, ReadModelQueries readModelQueries) {
+        List<RecallFlag> ofItem = recalls(session, readModelQueries, item);
         if (ofItem.isEmpty()) {
             return RecallAfterSwap.NONE;
         }
-        Set<String> noticesOfPart = recalls(session, model, oldPart).stream()
+        Set<String> noticesOfPart = recalls(session, readModelQueries, oldPart).stream()
                 .map(RecallFlag::doc)
                 .filter(notice -> !notice.isEmpty())
                 .collect(Collectors.toSet());
         boolean becauseOfPart = ofItem.stream()
                 .allMatch(flag -> flag.target().scope().equals("items") && noticesOfPart.contains(flag.doc()));
-        return !isInside && becauseOfPart && !hasAnotherRecalledPart(session, model)
+        return !isInside && becauseOfPart && !hasAnotherRecalledPart(session, readModelQueries)
                 ? RecallAfterSwap.SETTLED
                 : RecallAfterSwap.REMAINS;
     }
 
-    private boolean hasAnotherRecalledPart(Session session, ReadModel model) {
-        BlockedParts blocked = new BlockedParts(session, model);
-        List<PartUse> uses = new Genealogy(session).partsOf(item.ref(), item.index(), PARTS_MAX);
+    private boolean hasAnotherRecalledPart(Session session, ReadModelQueries readModelQueries) {
+        BlockedParts blocked = new BlockedParts(session, readModelQueries);
+        List<PartUse> uses = new PartQueries(session).partsOf(item.ref(), item.index(), PARTS_MAX);
         return uses.size() >= PARTS_MAX
                 || uses.stream().filter(PartUse::inside).anyMatch(use -> {
-                    String product = model.batch(session, use.ref())
+                    String product = readModelQueries.batch(session, use.ref())
                             .map(CertifiedBatch::productId)
                             .orElse("");
                     Run.Span span = use.parts();
                     return Run.within(
-                                    model.runs(session, use.ref(), span.first(), span.last()),
+                                    readModelQueries.runs(session, use.ref(), span.first(), span.last()),
                                     span.first(),
                                     span.last())
                             .stream()
@@ -137,8 +137,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         return all;
     }
 
-    private static List<RecallFlag> recalls(Session session, ReadModel model, IssuedItem one) {
-        return model.recalls(session, one.productId(), one.ref(), one.index());
+    private static List<RecallFlag> recalls(Session session, ReadModelQueries readModelQueries, IssuedItem one) {
+        return readModelQueries.recalls(session, one.productId(), one.ref(), one.index());
     }
 
     private static Optional<Refusal> refusal(IssuedItem part, String code) {

@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Details;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,7 +52,7 @@ public class SwappingParts {
     private final Organisations organisations;
     private final MovementRules rules;
     private final Projector projector;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
 
     @Inject
@@ -61,13 +61,13 @@ public class SwappingParts {
             Organisations organisations,
             MovementRules rules,
             Projector projector,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Outbox outbox) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.rules = rules;
         this.projector = projector;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
     }
 
@@ -90,14 +90,14 @@ public class SwappingParts {
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");
             }
-            List<Refusal> refusals = swap.obstacle(session, model, unitOfWork.now())
+            List<Refusal> refusals = swap.obstacle(session, readModelQueries, unitOfWork.now())
                     .or(() -> ofGate)
                     .map(List::of)
                     .orElse(ruling.refusals());
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }
-            PartSwap.RecallAfterSwap recall = swap.recall(session, model);
+            PartSwap.RecallAfterSwap recall = swap.recall(session, readModelQueries);
             Swapped swapped = new Swapped(
                     outbox.add(
                             session,

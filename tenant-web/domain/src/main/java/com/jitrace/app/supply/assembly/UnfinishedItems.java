@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,19 +44,19 @@ public class UnfinishedItems implements UnfinishedGoods {
 
     private record Version(Bill bill, long until) {}
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    UnfinishedItems(ReadModel model, Clock clock) {
-        this.model = model;
+    UnfinishedItems(ReadModelQueries readModelQueries, Clock clock) {
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
     @Override
     public Map<Integer, BlockReason> among(Session session, Act act, String ref, Run.Span items) {
         String product =
-                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
         List<Version> bills = versions(session, product);
         if (bills.isEmpty()) {
             return Map.of();
@@ -74,7 +74,7 @@ public class UnfinishedItems implements UnfinishedGoods {
     private Map<Integer, BlockReason> ofMadeItems(Session session, String ref, Run.Span items) {
         List<Made> made = Sql.of(MADE, ref, items.first(), items.last())
                 .list(session, row -> new Made(row.getInt(1), row.getBoolean(2)));
-        BitSet blocked = made.isEmpty() ? new BitSet() : new BlockedContents(session, model).among(ref, items);
+        BitSet blocked = made.isEmpty() ? new BitSet() : new BlockedContents(session, readModelQueries).among(ref, items);
         Map<Integer, BlockReason> found = new TreeMap<>();
         for (Made one : made) {
             if (blocked.get(one.item())) {
@@ -88,12 +88,12 @@ public class UnfinishedItems implements UnfinishedGoods {
 
     /** Unfinished items may go to a partner that finishes them. */
     private boolean isBuiltByPartners(Session session, String product) {
-        return model.authorisationsForOwnGoods(session).stream()
+        return readModelQueries.authorisationsForOwnGoods(session).stream()
                 .anyMatch(auth -> auth.allows("assemble", clock.millis()) && auth.covers(product));
     }
 
     private static List<Version> versions(Session session, String product) {
-        Bills bills = new Bills(session);
+        BillOfMaterialRepository bills = new BillOfMaterialRepository(session);
         List<Version> all = new ArrayList<>();
         long until = Long.MAX_VALUE;
         for (BillOfMaterial row : bills.versions(product)) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Translated;
 import com.jitrace.spi.packfile.FileKind;
@@ -57,7 +57,7 @@ public record AttachmentKinds(List<FileKind> declared) {
         }
         List<String> fitting = open().stream()
                 .filter(id -> Stream.of(id, label(id).english(), label(id).chinese())
-                        .anyMatch(name -> Lots.tidy(name).equalsIgnoreCase(Lots.tidy(typed))))
+                        .anyMatch(name -> LotRepository.tidy(name).equalsIgnoreCase(LotRepository.tidy(typed))))
                 .toList();
         return fitting.size() == 1 ? Optional.of(fitting.getFirst()) : Optional.empty();
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,7 +29,7 @@ public class AttachmentReader {
     private final AttachmentAccess access;
     private final HeldFileQueries heldFiles;
     private final SubjectQueries subjects;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     @Inject
     AttachmentReader(
@@ -37,12 +37,12 @@ public class AttachmentReader {
             AttachmentAccess access,
             HeldFileQueries heldFiles,
             SubjectQueries subjects,
-            BatchOwners batchOwners) {
+            BatchOwnerRepository batchOwnerRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.heldFiles = heldFiles;
         this.subjects = subjects;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
     }
 
     /**
@@ -111,7 +111,7 @@ public class AttachmentReader {
     }
 
     private Optional<AttachmentScope> scope(String ref) {
-        return batchOwners.owner(ref).flatMap(access::forBrand);
+        return batchOwnerRepository.owner(ref).flatMap(access::forBrand);
     }
 
     private List<AttachmentRow> rows(AttachmentScope scope, List<FileAttachment> attachments) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import java.util.Locale;
 
@@ -33,7 +33,7 @@ public sealed interface AttachmentSubject {
      */
     record Heat(String maker, String number) implements AttachmentSubject {
         public Heat {
-            number = Lots.tidy(number).toUpperCase(Locale.ROOT);
+            number = LotRepository.tidy(number).toUpperCase(Locale.ROOT);
         }
 
         /** The record of several pieces may have their lot's number as its serial. */

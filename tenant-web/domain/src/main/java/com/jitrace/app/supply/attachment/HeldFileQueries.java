@@ -3,7 +3,7 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.context.FileFacts;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
@@ -85,7 +85,7 @@ public class HeldFileQueries implements FileFacts {
     }
 
     List<StoredRecord> records(String ref, Run.Span items) {
-        return new Parts(session)
+        return new PartRepository(session)
                 .records(ref, items.first(), items.last()).stream()
                         .filter(record -> !ReadingRecords.refused(session, record))
                         .toList();

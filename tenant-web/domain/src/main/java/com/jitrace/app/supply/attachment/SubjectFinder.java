@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -154,7 +154,7 @@ final class SubjectFinder {
                 ? queries.makersOfHeat(number)
                 : makers.entrySet().stream()
                         .filter(one -> one.getKey().equals(supplier)
-                                || Lots.tidy(one.getValue()).equalsIgnoreCase(Lots.tidy(supplier)))
+                                || LotRepository.tidy(one.getValue()).equalsIgnoreCase(LotRepository.tidy(supplier)))
                         .map(Map.Entry::getKey)
                         .toList();
         if (fitting.size() != 1) {

@@ -2,12 +2,12 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.chain.entry.Act;
@@ -29,17 +29,17 @@ class SubjectQueries {
     private static final Set<String> MAKING = Set.of(Act.COMMISSION.written(), Act.RELEASE.written());
 
     private final Session session;
-    private final ReadModel model;
-    private final Lots lots;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
     private final Catalogue catalogue;
     private final Partners partners;
     private final Clock clock;
 
     @Inject
-    SubjectQueries(Session session, ReadModel model, Lots lots, Catalogue catalogue, Partners partners, Clock clock) {
+    SubjectQueries(Session session, ReadModelQueries readModelQueries, LotRepository lotRepository, Catalogue catalogue, Partners partners, Clock clock) {
         this.session = session;
-        this.model = model;
-        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
         this.catalogue = catalogue;
         this.partners = partners;
         this.clock = clock;
@@ -47,7 +47,7 @@ class SubjectQueries {
 
     /** Those in force that let a partner register parts or release goods. */
     List<CertifiedAuthorisation> authorisationsToMake(String party) {
-        return model.authorisationsOf(session, party).stream()
+        return readModelQueries.authorisationsOf(session, party).stream()
                 .filter(one ->
                         one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
                 .toList();
@@ -68,13 +68,13 @@ class SubjectQueries {
 
     /** The ids of these items' lots. */
     Set<String> lotsOf(String ref, Run.Span items) {
-        return model.runs(session, ref, items.first(), items.last()).stream()
+        return readModelQueries.runs(session, ref, items.first(), items.last()).stream()
                 .map(run -> run.state().lot())
                 .collect(Collectors.toSet());
     }
 
     List<ProductionLot> lots(String label) {
-        return lots.labelled(session, label);
+        return lotRepository.labelled(session, label);
     }
 
     boolean hasGtin(ProductionLot lot, String typed) {
@@ -87,7 +87,7 @@ class SubjectQueries {
     /** The names of the brand and of all who ever might register its parts, by their parties. */
     Map<String, String> makers(AttachmentScope own) {
         Map<String, String> names = new LinkedHashMap<>();
-        model.authorisations(session).stream()
+        readModelQueries.authorisations(session).stream()
                 .filter(one -> one.acts().contains(Act.COMMISSION.written()))
                 .map(CertifiedAuthorisation::toParty)
                 .distinct()
@@ -98,7 +98,7 @@ class SubjectQueries {
 
     /** The parties whose records of parts name this heat. */
     List<String> makersOfHeat(String number) {
-        return new Parts(session)
+        return new PartRepository(session)
                 .numbered(number).stream()
                         .map(AttachmentSubject.Heat::of)
                         .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
@@ -115,6 +115,6 @@ class SubjectQueries {
     }
 
     String label(AttachmentSubject.ProductionLot lot) {
-        return lots.label(session, lot.id()).orElse("");
+        return lotRepository.label(session, lot.id()).orElse("");
     }
 }

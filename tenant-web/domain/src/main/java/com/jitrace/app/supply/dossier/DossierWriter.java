@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Trace;
@@ -146,7 +146,7 @@ class DossierWriter {
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
     private static List<Opening> records(Session session, List<Origin.Stretch> items, SortedSet<String> named) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         return items.stream()
                 .flatMap(some -> parts
                         .records(some.ref(), some.span().first(), some.span().last())

@@ -5,8 +5,8 @@ import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.Parts;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -60,13 +60,13 @@ class NamedDocuments {
 
     private final Databases databases;
     private final ProductFiles files;
-    private final Documents stored;
+    private final DocumentRepository documentRepository;
 
     @Inject
-    NamedDocuments(Databases databases, ProductFiles files, Documents stored) {
+    NamedDocuments(Databases databases, ProductFiles files, DocumentRepository documentRepository) {
         this.databases = databases;
         this.files = files;
-        this.stored = stored;
+        this.documentRepository = documentRepository;
     }
 
     /**
@@ -103,8 +103,8 @@ class NamedDocuments {
         while (!open.isEmpty()) {
             String hash = open.remove();
             if (seen.add(hash)) {
-                Optional<CanonicalJson> document = stored.document(session, hash)
-                        .or(() -> new Parts(session)
+                Optional<CanonicalJson> document = documentRepository.document(session, hash)
+                        .or(() -> new PartRepository(session)
                                 .specificationOf(hash)
                                 .map(known -> known.specification().json()));
                 document.ifPresent(json -> {

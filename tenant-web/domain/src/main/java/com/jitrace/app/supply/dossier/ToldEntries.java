@@ -4,7 +4,7 @@ import com.jitrace.app.supply.trace.Node;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -15,11 +15,11 @@ import org.hibernate.Session;
 /** Collects the entries that made, moved, measured and assembled the items of a trace, as far as this organisation may see them. */
 @ApplicationScoped
 class ToldEntries {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    ToldEntries(ReadModel model) {
-        this.model = model;
+    ToldEntries(ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
     }
 
     /** Log indices of the entries; sealed stops have none. */
@@ -35,10 +35,10 @@ class ToldEntries {
             }
             if (node.content() instanceof Node.Items items) {
                 String ref = items.items().ref();
-                leaves.addAll(model.leavesOf(session, ref, items.items().span()));
-                Optional<CertifiedBatch> batch = model.batch(session, ref);
+                leaves.addAll(readModelQueries.leavesOf(session, ref, items.items().span()));
+                Optional<CertifiedBatch> batch = readModelQueries.batch(session, ref);
                 batch.map(CertifiedBatch::leafIndex).ifPresent(leaves::add);
-                batch.flatMap(known -> model.product(session, known.productId()))
+                batch.flatMap(known -> readModelQueries.product(session, known.productId()))
                         .map(CertifiedProduct::leafIndex)
                         .ifPresent(leaves::add);
             }

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.Genealogy;
-import com.jitrace.app.sync.readmodel.Genealogy.CodedContent;
-import com.jitrace.app.sync.readmodel.Genealogy.CountedContent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartQueries.CodedContent;
+import com.jitrace.app.sync.readmodel.PartQueries.CountedContent;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.List;
@@ -28,17 +28,17 @@ public final class BlockedContents {
     }
 
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final BlockedParts blocked;
 
-    public BlockedContents(Session session, ReadModel model, BlockedParts blocked) {
+    public BlockedContents(Session session, ReadModelQueries readModelQueries, BlockedParts blocked) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.blocked = blocked;
     }
 
-    public BlockedContents(Session session, ReadModel model) {
-        this(session, model, new BlockedParts(session, model));
+    public BlockedContents(Session session, ReadModelQueries readModelQueries) {
+        this(session, readModelQueries, new BlockedParts(session, readModelQueries));
     }
 
     public Found inside(String ref, Run.Span items) {
@@ -58,7 +58,7 @@ public final class BlockedContents {
 
     private Found inside(String ref, Run.Span items, int levels) {
         Found found = new Found(new BitSet(), new BitSet());
-        Genealogy genealogy = new Genealogy(session);
+        PartQueries genealogy = new PartQueries(session);
         if (levels == 0 || !genealogy.hasContents(ref)) {
             return found;
         }
@@ -79,9 +79,9 @@ public final class BlockedContents {
     public Found own(String ref, Run.Span span) {
         Found found = new Found(new BitSet(), new BitSet());
         String product =
-                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
         if (blocked.mayConcern(product, ref)) {
-            for (Run run : Run.within(model.runs(session, ref, span.first(), span.last()), span.first(), span.last())) {
+            for (Run run : Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last())) {
                 blocked.held(ref, run).stream().forEach(bit -> found.held().set(run.first() + bit));
                 blocked.recalled(product, ref, run).stream()
                         .forEach(bit -> found.recalled().set(run.first() + bit));

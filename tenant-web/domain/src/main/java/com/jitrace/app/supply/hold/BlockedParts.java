@@ -4,10 +4,10 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,15 +20,15 @@ import org.hibernate.Session;
 /** Finds the items of runs that are held, recalled or expired, in the caller's transaction. */
 public final class BlockedParts {
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Map<String, LotDays> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
-    public BlockedParts(Session session, ReadModel model) {
+    public BlockedParts(Session session, ReadModelQueries readModelQueries) {
         this.session = session;
-        this.model = model;
-        this.recalls = model.recallsInForce(session);
+        this.readModelQueries = readModelQueries;
+        this.recalls = readModelQueries.recallsInForce(session);
     }
 
     /**
@@ -38,7 +38,7 @@ public final class BlockedParts {
      */
     public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
         return new PartObstacles(
-                this, new BlockedContents(session, model, this).inside(ref, items), product, ref, now, region);
+                this, new BlockedContents(session, readModelQueries, this).inside(ref, items), product, ref, now, region);
     }
 
     /** The last day of a lot, if that has passed in the region. */
@@ -76,7 +76,7 @@ public final class BlockedParts {
 
     /** Bit 0 is the run's first item. */
     public BitSet recalled(String product, String ref, Run run) {
-        List<String> units = new Units(session)
+        List<String> units = new UnitRepository(session)
                 .around(run.state().unit()).stream().map(PackedUnit::id).toList();
         BitSet bits = new BitSet();
         recalls.stream()
@@ -107,7 +107,7 @@ public final class BlockedParts {
     }
 
     private List<PartHold.Target> holds(String ref) {
-        return holds.computeIfAbsent(ref, new Holds(session)::targets);
+        return holds.computeIfAbsent(ref, new PartHoldRepository(session)::targets);
     }
 
     private static void set(BitSet bits, Run run, int first, int last) {

@@ -111,7 +111,7 @@ class BeginningSupplies implements ManufacturerSupplies {
     public void begin(
             Session session, Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
         SignedIn who = unitOfWork.user();
-        new SupplyRows(session)
+        new SupplyShipmentRepository(session)
                 .add(
                         new SupplyShipment(
                                 unitOfWork.newId(),
@@ -125,7 +125,7 @@ class BeginningSupplies implements ManufacturerSupplies {
                                 unitOfWork.now(),
                                 ItemLists.count(items),
                                 SupplyShipment.SupplyStage.SELLING,
-                                SupplyRows.written(sale),
+                                SupplyShipmentRepository.written(sale),
                                 "",
                                 ""),
                         items);

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.supplied.Pairing;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChanged;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -50,7 +50,7 @@ class LinkingItems {
         Pieces again = all.stream()
                 .map(pairs ->
                         unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), session -> {
-                            SupplyLinks links = new SupplyLinks(session);
+                            SupplyLinkQueries links = new SupplyLinkQueries(session);
                             links.add(supplier.id(), pairs);
                             return Pieces.of(pairs.standInRef(), links.sentBackBefore(supplier.id(), pairs));
                         }))
@@ -74,19 +74,19 @@ class LinkingItems {
         return registering.register(originals.batch(pairs.standInRef()), originals.data(pairs), where);
     }
 
-    void unlink(Party supplier, SupplyRows.SupplyLine line) {
+    void unlink(Party supplier, SupplyShipmentRepository.SupplyLine line) {
         Pairing pairs = line.pairs();
         change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
         drawing.cancel(supplier, pairs.standInRef(), pairs.takenBack());
         unitOfWork.inDatabaseOf(supplier.organisation(), session -> {
-            new SupplyRows(session).unlinked(line);
+            new SupplyShipmentRepository(session).unlinked(line);
             return true;
         });
     }
 
-    private void change(Pairing pairs, Consumer<SupplyLinks> change) {
+    private void change(Pairing pairs, Consumer<SupplyLinkQueries> change) {
         unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), session -> {
-            change.accept(new SupplyLinks(session));
+            change.accept(new SupplyLinkQueries(session));
             events.publish(session, new SupplyLinksChanged(unitOfWork.newId(), pairs.ref()));
             return true;
         });

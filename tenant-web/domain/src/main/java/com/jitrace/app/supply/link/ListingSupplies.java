@@ -27,7 +27,7 @@ public class ListingSupplies {
 
     /** Newest first. */
     public List<ListedSupply> list(int offset) {
-        return unitOfWork.inOwnDatabase(session -> new SupplyRows(session).newest(offset, ROWS_MAX)).stream()
+        return unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).newest(offset, ROWS_MAX)).stream()
                 .map(one -> new ListedSupply(
                         one,
                         organisations

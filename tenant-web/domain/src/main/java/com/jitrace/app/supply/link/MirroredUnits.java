@@ -6,10 +6,10 @@ import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.supplied.Pairing;
-import com.jitrace.app.goods.unit.UnitLabels;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
@@ -32,11 +32,11 @@ final class MirroredUnits {
     private final Map<String, Optional<NewUnit>> byOriginal = new LinkedHashMap<>();
 
     /** In a session on the sender's database. */
-    MirroredUnits(Session session, UnitLabels labels, Supplier<String> ids, List<Pairing> all) {
-        Units units = new Units(session);
+    MirroredUnits(Session session, UnitLabelRepository unitLabelRepository, Supplier<String> ids, List<Pairing> all) {
+        UnitRepository units = new UnitRepository(session);
         Function<String, Optional<NewUnit>> mirror = unit -> byOriginal.computeIfAbsent(
                 unit,
-                first -> labels.sscc(session, unit)
+                first -> unitLabelRepository.sscc(session, unit)
                         .filter(label -> units.contents(unit).isEmpty())
                         .map(label -> new NewUnit(ids.get(), label, new ArrayList<>(), new TreeSet<>())));
         for (Pairing pairs : all) {
@@ -58,7 +58,7 @@ final class MirroredUnits {
     private static List<ItemMap.Part<String>> unitsAtSale(Session session, Pairing pairs) {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
         ItemMap<String> units = new ItemMap<>("");
-        new EventRows(session)
+        new ItemEventRepository(session)
                 .near(pairs.ref(), Run.Span.of(items), Long.MAX_VALUE).stream()
                         .filter(step -> step.act().equals(Act.SELL.written()))
                         .forEach(sale -> units.put(

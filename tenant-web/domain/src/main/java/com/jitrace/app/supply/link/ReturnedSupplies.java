@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,16 +20,16 @@ import java.util.Set;
 @ApplicationScoped
 class ReturnedSupplies implements Subscriber {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SupplySenders senders;
     private final UndoingSupplies undoing;
     private final WorkRunner runner;
 
     @Inject
     ReturnedSupplies(
-            Databases databases, ReadModel model, SupplySenders senders, UndoingSupplies undoing, WorkRunner runner) {
+            Databases databases, ReadModelQueries readModelQueries, SupplySenders senders, UndoingSupplies undoing, WorkRunner runner) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.senders = senders;
         this.undoing = undoing;
         this.runner = runner;
@@ -53,7 +53,7 @@ class ReturnedSupplies implements Subscriber {
     @Override
     public boolean mayConcern(OrganisationId sender, List<StoredEvent> events) {
         return !databases
-                .read(sender, session -> new SupplyRows(session).newest(0, 1))
+                .read(sender, session -> new SupplyShipmentRepository(session).newest(0, 1))
                 .isEmpty();
     }
 
@@ -62,16 +62,16 @@ class ReturnedSupplies implements Subscriber {
         EntryCertified entry = event.as(EntryCertified.class);
         if (!mayConcern(sender, List.of(event))) {
             return Result.DONE;
-        } else if (databases.read(sender, model::cursor).height() < entry.height()) {
+        } else if (databases.read(sender, readModelQueries::cursor).height() < entry.height()) {
             // the read model is being rebuilt
             return Result.TRY_LATER;
         }
-        Pieces moved = Pieces.of(databases.read(sender, session -> model.stepsOf(session, entry.entry())).stream()
+        Pieces moved = Pieces.of(databases.read(sender, session -> readModelQueries.stepsOf(session, entry.entry())).stream()
                 .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
                 .toList());
-        for (SupplyRows.SupplyLine line :
-                databases.read(sender, session -> new SupplyRows(session).ofStandIns(moved.refs()))) {
-            SupplyShipment shipment = databases.read(sender, session -> new SupplyRows(session).get(line.shipment()));
+        for (SupplyShipmentRepository.SupplyLine line :
+                databases.read(sender, session -> new SupplyShipmentRepository(session).ofStandIns(moved.refs()))) {
+            SupplyShipment shipment = databases.read(sender, session -> new SupplyShipmentRepository(session).get(line.shipment()));
             if (shipment.party().equals(entry.author())) {
                 senders.runAs(shipment, () -> {
                     undoing.takeBack(shipment, line, moved, entry.act().equals(Act.RECEIVE.written()));

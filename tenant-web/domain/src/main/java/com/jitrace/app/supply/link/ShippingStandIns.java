@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.supplied.Pairing;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -26,21 +26,21 @@ class ShippingStandIns {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final RecordingMovements movements;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
     ShippingStandIns(
-            UnitOfWork unitOfWork, Organisations organisations, RecordingMovements movements, UnitLabels labels) {
+            UnitOfWork unitOfWork, Organisations organisations, RecordingMovements movements, UnitLabelRepository unitLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.movements = movements;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     Optional<Refusal> ship(SupplyShipment shipment, Party supplier, List<Pairing> all) {
         Optional<PlaceInput> where = Optional.of(shipment.where());
         MirroredUnits units =
-                unitOfWork.inOwnDatabase(session -> new MirroredUnits(session, labels, unitOfWork::newId, all));
+                unitOfWork.inOwnDatabase(session -> new MirroredUnits(session, unitLabelRepository, unitOfWork::newId, all));
         List<Step> steps = new ArrayList<>(units.packings(where));
         Action ship = new Action.Ship(organisations.brandParty(supplier.tenant()), shipment.advice());
         all.forEach(pairs -> steps.add(new Step(
@@ -54,9 +54,9 @@ class ShippingStandIns {
                 .map(CheckedSteps.RefusedStep::refusal)
                 .findFirst()
                 .or(() -> movements.record(checked, (session, write) -> {
-                    SupplyRows rows = new SupplyRows(session);
+                    SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
                     if (rows.lock(shipment)) {
-                        labels.keepAll(session, units.labels());
+                        unitLabelRepository.keepAll(session, units.labels());
                         rows.advance(
                                 shipment,
                                 SupplyShipment.SupplyStage.SHIPPING,

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.adoption.AdoptingLabels;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.RevealingCodes;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
@@ -14,12 +14,12 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.registration.RegisteringStandIns.MakersData;
 import com.jitrace.app.supply.specification.Measured;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -35,13 +35,13 @@ import org.hibernate.Session;
 /** Reads what a customer learns of supplied items from their brand's database: labels, lots and open values. Call it outside transactions. */
 @ApplicationScoped
 class SuppliedOriginals {
-    private static final int ITEMS_PER_QUERY_MAX = Parts.ROWS_MAX / 4;
+    private static final int ITEMS_PER_QUERY_MAX = PartRepository.ROWS_MAX / 4;
 
     private final Databases databases;
     private final RevealingCodes revealing;
     private final SerialIndex serials;
-    private final ReadModel model;
-    private final Lots lots;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
     private final SupplyOriginService origins;
 
     @Inject
@@ -49,15 +49,15 @@ class SuppliedOriginals {
             Databases databases,
             RevealingCodes revealing,
             SerialIndex serials,
-            ReadModel model,
-            Lots lots,
+            ReadModelQueries readModelQueries,
+            LotRepository lotRepository,
             SupplyOriginService origins) {
         this.origins = origins;
         this.databases = databases;
         this.revealing = revealing;
         this.serials = serials;
-        this.model = model;
-        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
     }
 
     IssuedBatch batch(String ref) {
@@ -77,7 +77,7 @@ class SuppliedOriginals {
                         items.batch(),
                         databases.read(
                                 batch(items.batch()).brand(),
-                                session -> new BlockedContents(session, model)
+                                session -> new BlockedContents(session, readModelQueries)
                                         .own(
                                                 items.batch(),
                                                 new Run.Span(
@@ -135,12 +135,12 @@ class SuppliedOriginals {
 
     private List<MakersData> data(Session session, String ref, int first, int last) {
         List<MakersData> all = new ArrayList<>();
-        for (Run run : Run.within(model.runs(session, ref, first, last), first, last)) {
+        for (Run run : Run.within(readModelQueries.runs(session, ref, first, last), first, last)) {
             all.addAll(Collections.nCopies(
                     run.count(),
-                    new MakersData("", lots.label(session, run.state().lot()).orElse(""), "", new Measured(Map.of()))));
+                    new MakersData("", lotRepository.label(session, run.state().lot()).orElse(""), "", new Measured(Map.of()))));
         }
-        for (StoredRecord stored : new Parts(session).records(ref, first, last)) {
+        for (StoredRecord stored : new PartRepository(session).records(ref, first, last)) {
             if (!ReadingRecords.refused(session, stored)) {
                 PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
                 all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)

@@ -64,9 +64,9 @@ class SupplyStages {
     }
 
     private Optional<Refusal> nextStage(SupplyShipment shipment, Party supplier) {
-        List<SupplyRows.SupplyLine> lines =
-                unitOfWork.inOwnDatabase(session -> new SupplyRows(session).linesOf(shipment));
-        List<Pairing> all = lines.stream().map(SupplyRows.SupplyLine::pairs).toList();
+        List<SupplyShipmentRepository.SupplyLine> lines =
+                unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).linesOf(shipment));
+        List<Pairing> all = lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
         return switch (shipment.stage()) {
             case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
             case DRAWING -> link(shipment, supplier, all);
@@ -104,11 +104,11 @@ class SupplyStages {
                 : Optional.of(new Refusal("", "supply.taken-back"));
     }
 
-    private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyRows.SupplyLine> lines) {
+    private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
         List<String> unused =
                 Stream.generate(refs::unusedRef).distinct().limit(lines.size()).toList();
         return unitOfWork.inOwnDatabase(session -> {
-            SupplyRows rows = new SupplyRows(session);
+            SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
             if (rows.advance(shipment, SupplyStage.DRAWING, List.of())) {
                 IntStream.range(0, lines.size()).forEach(at -> rows.nameStandIns(lines.get(at), unused.get(at)));
             }
@@ -127,7 +127,7 @@ class SupplyStages {
     }
 
     private Optional<Refusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
-        unitOfWork.inOwnDatabase(session -> new SupplyRows(session).advance(shipment, next, awaited));
+        unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).advance(shipment, next, awaited));
         return Optional.empty();
     }
 }

@@ -51,7 +51,7 @@ class SupplyWork implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new SupplyRows(session).hasWork() ? 0 : NEVER;
+        return (session, look) -> new SupplyShipmentRepository(session).hasWork() ? 0 : NEVER;
     }
 
     @Override
@@ -62,18 +62,18 @@ class SupplyWork implements BackgroundWork, Chore {
     @Override
     public NextTurn takeTurn(Turn turn) {
         boolean moved = false;
-        for (SupplyRows.SupplyLine line : read(turn, SupplyRows::toUnlink)) {
+        for (SupplyShipmentRepository.SupplyLine line : read(turn, SupplyShipmentRepository::toUnlink)) {
             moved |= attempt(turn, () -> {
                 linking.unlink(senders.party(read(turn, rows -> rows.get(line.shipment()))), line);
                 return true;
             });
         }
-        List<SupplyShipment> open = read(turn, SupplyRows::open);
+        List<SupplyShipment> open = read(turn, SupplyShipmentRepository::open);
         for (SupplyShipment one : open) {
             moved |= (turn.hasTime() || !moved)
                     && attempt(turn, () -> senders.runAs(one, () -> stages.advance(one, senders.party(one))));
         }
-        if (moved || !read(turn, SupplyRows::hasWork)) {
+        if (moved || !read(turn, SupplyShipmentRepository::hasWork)) {
             return NextTurn.atOnceIf(moved);
         }
         long age = unitOfWork.now()
@@ -91,7 +91,7 @@ class SupplyWork implements BackgroundWork, Chore {
         }
     }
 
-    private <T> T read(Turn turn, Function<SupplyRows, T> query) {
-        return unitOfWork.readDatabaseOf(turn.organisation(), session -> query.apply(new SupplyRows(session)));
+    private <T> T read(Turn turn, Function<SupplyShipmentRepository, T> query) {
+        return unitOfWork.readDatabaseOf(turn.organisation(), session -> query.apply(new SupplyShipmentRepository(session)));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.Pairing;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.Addressees;
@@ -15,11 +15,11 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -65,8 +65,8 @@ class UndoingSupplies {
     }
 
     void fail(SupplyShipment shipment, String customer, Function<Texts, String> why) {
-        List<SupplyRows.SupplyLine> lines =
-                unitOfWork.inOwnDatabase(session -> new SupplyRows(session).linesOf(shipment));
+        List<SupplyShipmentRepository.SupplyLine> lines =
+                unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).linesOf(shipment));
         Pieces named = Pieces.ofItems(lines.stream()
                 .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
                 .toList());
@@ -78,7 +78,7 @@ class UndoingSupplies {
                                 : named))
                 .without(returnedSinceVoiding(lines)));
         unitOfWork.inOwnDatabase(session -> {
-            SupplyRows rows = new SupplyRows(session);
+            SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
             if (rows.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
                 rows.storeFailure(shipment, why);
                 lines.forEach(line -> rows.takeBack(line, line.pairs().standInsOf(any -> true), false));
@@ -105,7 +105,7 @@ class UndoingSupplies {
     }
 
     /** For those of these stand-ins that are in the sender's stock again; repeatable. */
-    void takeBack(SupplyShipment shipment, SupplyRows.SupplyLine line, Pieces standIns, boolean cameBack) {
+    void takeBack(SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, Pieces standIns, boolean cameBack) {
         Pairing pairs = line.pairs();
         BitSet back = unitOfWork
                 .inOwnDatabase(session -> inState(
@@ -120,7 +120,7 @@ class UndoingSupplies {
                     .inOwnDatabase(session -> stillSold(session, Pieces.of(pairs.ref(), pairs.originalsOf(back))))
                     .without(returnedSinceVoiding(List.of(line))));
             unitOfWork.inOwnDatabase(session -> {
-                new SupplyRows(session).takeBack(line, back, cameBack);
+                new SupplyShipmentRepository(session).takeBack(line, back, cameBack);
                 recordReturn(session, shipment, sold);
                 return true;
             });
@@ -128,12 +128,12 @@ class UndoingSupplies {
     }
 
     /** Items of a voided supply can come back without their stand-ins. If they are sold now, that is another sale, which must stand. */
-    private Pieces returnedSinceVoiding(List<SupplyRows.SupplyLine> lines) {
+    private Pieces returnedSinceVoiding(List<SupplyShipmentRepository.SupplyLine> lines) {
         return lines.stream()
-                .map(SupplyRows.SupplyLine::pairs)
+                .map(SupplyShipmentRepository.SupplyLine::pairs)
                 .map(pairs -> unitOfWork.readDatabaseOf(
                         codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
-                        session -> new SupplyLinks(session)
+                        session -> new SupplyLinkQueries(session)
                                 .voidedAt(pairs)
                                 .map(at -> returnedSince(session, pairs, at))
                                 .orElse(Pieces.NONE)))
@@ -141,7 +141,7 @@ class UndoingSupplies {
     }
 
     private static Pieces returnedSince(Session session, Pairing pairs, long time) {
-        return Pieces.of(new EventRows(session)
+        return Pieces.of(new ItemEventRepository(session)
                 .near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
                         .filter(step -> step.blockTime() >= time
                                 && step.prior().status().equals(ItemState.SOLD))
@@ -152,7 +152,7 @@ class UndoingSupplies {
     }
 
     private static Pieces inState(Session session, Pieces items, Predicate<ItemState> wanted) {
-        RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+        RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
         runs.preload(items.items());
         return Pieces.of(items.stretches().stream()
                 .flatMap(some -> runs.within(some.ref(), some.span()).stream()

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRow;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -21,15 +21,15 @@ public class Allotments {
     private final QuotaReservation reserving;
     private final Catalogue catalogue;
     private final Partners partners;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Mandates mandates;
 
     @Inject
-    Allotments(QuotaReservation reserving, Catalogue catalogue, Partners partners, ReadModel model, Mandates mandates) {
+    Allotments(QuotaReservation reserving, Catalogue catalogue, Partners partners, ReadModelQueries readModelQueries, Mandates mandates) {
         this.reserving = reserving;
         this.catalogue = catalogue;
         this.partners = partners;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.mandates = mandates;
     }
 
@@ -114,7 +114,7 @@ public class Allotments {
                         .map(Product::name)
                         .orElse(""),
                 draw.count(),
-                model.batch(session, draw.ref()).isPresent(),
+                readModelQueries.batch(session, draw.ref()).isPresent(),
                 batch == null || batch.state() == CodeBatch.State.GIVEN_UP || isRefused(session, batch),
                 draw.fetched());
     }

@@ -109,7 +109,7 @@ public class Allotting {
             String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {}
 
     private Outcome grant(Session session, SignedIn who, Wish wish) {
-        Optional<PartNumber> number = new Parts(session).number(wish.product());
+        Optional<PartNumber> number = new PartRepository(session).number(wish.product());
         if (number.isEmpty() || !partners.ids(session).contains(wish.party())) {
             return new NotGranted("part.unknown", "");
         }

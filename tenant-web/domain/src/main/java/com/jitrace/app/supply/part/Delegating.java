@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,21 +44,21 @@ public class Delegating {
     private final Outbox outbox;
     private final Organisations organisations;
     private final Partners partners;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    Delegating(UnitOfWork unitOfWork, Outbox outbox, Organisations organisations, Partners partners, ReadModel model) {
+    Delegating(UnitOfWork unitOfWork, Outbox outbox, Organisations organisations, Partners partners, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
         this.organisations = organisations;
         this.partners = partners;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The authorisations that the signed-in supplier was given or gave. */
     public List<CertifiedAuthorisation> all() {
         Set<String> own = Set.copyOf(organisations.partyIds(unitOfWork.user().organisation()));
-        return unitOfWork.inOwnDatabase(model::authorisations).stream()
+        return unitOfWork.inOwnDatabase(readModelQueries::authorisations).stream()
                 .filter(auth -> own.contains(auth.toParty()) || own.contains(auth.byParty()))
                 .toList();
     }

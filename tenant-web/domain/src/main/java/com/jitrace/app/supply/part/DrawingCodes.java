@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
@@ -62,7 +62,7 @@ public class DrawingCodes {
     private final Mandates mandates;
     private final QuotaReservation reserving;
     private final CodeList list;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Accounts accounts;
     private final Events events;
     private final SecurityLog log;
@@ -76,7 +76,7 @@ public class DrawingCodes {
             Mandates mandates,
             QuotaReservation reserving,
             CodeList list,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Accounts accounts,
             Events events,
             SecurityLog log,
@@ -87,7 +87,7 @@ public class DrawingCodes {
         this.mandates = mandates;
         this.reserving = reserving;
         this.list = list;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.accounts = accounts;
         this.events = events;
         this.log = log;
@@ -168,7 +168,7 @@ public class DrawingCodes {
         if (!mandates.covers(session, party.id(), mine.get().productId())) {
             return new NotFetched("part.not-authorised-now");
         }
-        if (model.batch(session, ref).isEmpty()) {
+        if (readModelQueries.batch(session, ref).isEmpty()) {
             return new NotFetched("part.not-yet");
         }
         if (draw.fetched() >= FETCHES_MAX) {

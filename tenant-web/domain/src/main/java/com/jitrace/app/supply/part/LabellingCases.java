@@ -3,7 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.label.logistic.LogisticFormat;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -12,7 +12,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,7 +32,7 @@ public class LabellingCases {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final Supplying supplying;
     private final CodeLookup codeLookup;
 
@@ -40,12 +40,12 @@ public class LabellingCases {
     LabellingCases(
             UnitOfWork unitOfWork,
             Organisations organisations,
-            UnitLabels labels,
+            UnitLabelRepository unitLabelRepository,
             Supplying supplying,
             CodeLookup codeLookup) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.supplying = supplying;
         this.codeLookup = codeLookup;
     }
@@ -61,7 +61,7 @@ public class LabellingCases {
                 LABELS_MAX);
         return unitOfWork.inDatabaseOf(self, session -> {
             List<BatchInCase> cases = query.list(session, BatchInCase.class);
-            Map<BatchInCase, List<ItemRun>> contents = new Units(session)
+            Map<BatchInCase, List<ItemRun>> contents = new UnitRepository(session)
                             .directlyInAny(cases.stream()
                                     .map(BatchInCase::unit)
                                     .distinct()
@@ -72,7 +72,7 @@ public class LabellingCases {
             return cases.stream()
                     .flatMap(one -> Stream.ofNullable(contents.get(one))
                             .map(rows -> new CaseLabel(
-                                    labels.sscc(session, one.unit()).orElse(one.unit()),
+                                    unitLabelRepository.sscc(session, one.unit()).orElse(one.unit()),
                                     one.ref(),
                                     rows.getFirst().run().first(),
                                     rows.getLast().run().last(),

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,14 +24,14 @@ import org.hibernate.Session;
 public class Mandates {
     private static final String COMMISSION = "commission";
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Partners partners;
     private final ChainGateway chain;
     private final Clock clock;
 
     @Inject
-    Mandates(ReadModel model, Partners partners, ChainGateway chain, Clock clock) {
-        this.model = model;
+    Mandates(ReadModelQueries readModelQueries, Partners partners, ChainGateway chain, Clock clock) {
+        this.readModelQueries = readModelQueries;
         this.partners = partners;
         this.chain = chain;
         this.clock = clock;
@@ -52,14 +52,14 @@ public class Mandates {
         long until = covers(session, allotment.partyId(), allotment.productId())
                 ? Long.MAX_VALUE
                 : lastTrusted(session, allotment);
-        return new Parts(session)
+        return new PartRepository(session)
                 .versions(allotment.productId()).stream()
                         .filter(version -> version.writtenAt() <= until)
                         .toList();
     }
 
     private long lastTrusted(Session session, Allotment allotment) {
-        Map<String, CertifiedAuthorisation> all = model.authorisations(session).stream()
+        Map<String, CertifiedAuthorisation> all = readModelQueries.authorisations(session).stream()
                 .collect(Collectors.toMap(CertifiedAuthorisation::id, auth -> auth));
         return all.values().stream()
                 .filter(auth -> auth.toParty().equals(allotment.partyId())
@@ -78,7 +78,7 @@ public class Mandates {
 
     private List<CertifiedAuthorisation> authorisations(Session session, String party, String product) {
         long now = clock.millis();
-        return model.authorisations(session).stream()
+        return readModelQueries.authorisations(session).stream()
                 .filter(auth -> auth.toParty().equals(party) && auth.allows(COMMISSION, now) && auth.covers(product))
                 .toList();
     }

@@ -46,7 +46,7 @@ public class ReadingRecords {
     /** The records of an item, newest first, without those that the chain refused. */
     public List<Row> of(String ref, int index) {
         return databases.of(user.required().organisation(), session -> {
-            Parts parts = new Parts(session);
+            PartRepository parts = new PartRepository(session);
             return parts.records(ref, index).stream()
                     .filter(stored -> !refused(session, stored))
                     .map(stored -> row(parts, stored))
@@ -57,7 +57,7 @@ public class ReadingRecords {
     /** The organisation's records, newest first. */
     public List<Row> newest(int rowsMax) {
         return databases.of(user.required().organisation(), session -> {
-            Parts parts = new Parts(session);
+            PartRepository parts = new PartRepository(session);
             return session
                     .createQuery(
                             "from StoredRecord r order by r.writtenAt desc, r.ref, r.firstIndex", StoredRecord.class)
@@ -69,7 +69,7 @@ public class ReadingRecords {
         });
     }
 
-    private static Row row(Parts parts, StoredRecord stored) {
+    private static Row row(PartRepository parts, StoredRecord stored) {
         PartRecord.Read read = parts.read(stored);
         Optional<Specification> madeBy = parts.specification(
                         stored.productId(), read.record().specification())

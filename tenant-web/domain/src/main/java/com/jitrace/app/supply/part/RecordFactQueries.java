@@ -78,7 +78,7 @@ public final class RecordFactQueries {
         return specifications
                 .computeIfAbsent(
                         read.record().specification(),
-                        hash -> new Parts(session).specificationOf(hash).map(SpecificationVersion::specification))
+                        hash -> new PartRepository(session).specificationOf(hash).map(SpecificationVersion::specification))
                 .stream()
                 .flatMap(wanted -> wanted.compare(read.record().measured()).deviations().stream())
                 .filter(one -> !read.sealed().containsKey(one.name()))

@@ -57,7 +57,7 @@ public class Specifying {
             if (catalogue.find(session, product).isEmpty()) {
                 return new UnknownProduct();
             }
-            Parts parts = new Parts(session);
+            PartRepository parts = new PartRepository(session);
             PartNumber number = parts.number(product).orElseGet(() -> {
                 PartNumber added = new PartNumber(product);
                 session.persist(added);
@@ -83,7 +83,7 @@ public class Specifying {
     public List<Row> all() {
         return databases.of(
                 user.required().organisation(),
-                session -> new Parts(session)
+                session -> new PartRepository(session)
                         .numbers().stream()
                                 .flatMap(number -> row(session, number.productId()).stream())
                                 .toList());
@@ -96,7 +96,7 @@ public class Specifying {
     }
 
     private Optional<Row> row(Session session, String product) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         return parts.specification(product)
                 .map(newest -> new Row(
                         catalogue.find(session, product).orElseThrow(),

@@ -129,7 +129,7 @@ public class Supplying {
 
     private Optional<Part> part(Session session, Allotment allotment) {
         String product = allotment.productId();
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         return mandates.readableVersions(session, allotment).stream()
                 .findFirst()
                 .flatMap(newest -> catalogue

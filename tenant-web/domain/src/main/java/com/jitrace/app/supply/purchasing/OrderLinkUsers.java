@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.WorkOrigin;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,23 +18,23 @@ import java.util.Set;
 class OrderLinkUsers {
     private static final Set<Role> LINK_MAKERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
 
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
     private final Organisations organisations;
     private final CurrentUser user;
 
     @Inject
-    OrderLinkUsers(Organisations organisations, CurrentUser user, Grantors grantors) {
-        this.grantors = grantors;
+    OrderLinkUsers(Organisations organisations, CurrentUser user, GrantorQueries grantorQueries) {
+        this.grantorQueries = grantorQueries;
         this.organisations = organisations;
         this.user = user;
     }
 
     Grantor grantor() {
-        return grantors.ofLink(user.required());
+        return grantorQueries.ofLink(user.required());
     }
 
     boolean mayStillMakeLinks(Grantor grantor) {
-        return grantors.holdsLink(grantor, LINK_MAKERS);
+        return grantorQueries.holdsLink(grantor, LINK_MAKERS);
     }
 
     String brandParty() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.receiving.OrderBooking;
+import com.jitrace.app.supply.receiving.OrderBookingRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -87,7 +87,7 @@ public record PartOrder(
     }
 
     static List<PartOrder> list(Session session, Sql partnerName, Sql wanted, LocalDate today) {
-        return Sql.of(ROWS, partnerName, OrderBooking.IS_IN, OrderBooking.IS_IN, wanted, ROWS_MAX)
+        return Sql.of(ROWS, partnerName, OrderBookingRepository.IS_IN, OrderBookingRepository.IS_IN, wanted, ROWS_MAX)
                 .list(session, row -> read(row, today))
                 .stream()
                 .sorted(Comparator.comparing(PartOrder::state))

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The numbers for one part number of one supplier, in pieces.
  *
- * @param key names the pair for {@link RatingSuppliers#refused}
+ * @param key names the pair for {@link SupplierRatingQueries#refused}
  * @param partner the name of the other side
  */
 public record SupplyFigures(

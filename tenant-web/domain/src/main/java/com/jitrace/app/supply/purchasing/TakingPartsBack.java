@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -65,6 +65,6 @@ public class TakingPartsBack {
 
     private static Sql returned(Customers.Customer customer) {
         return Sql.of(
-                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", ListingWaitingParts.WITH_RUNS, customer.party());
+                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", WaitingPartQueries.WITH_RUNS, customer.party());
     }
 }

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.link.SupplyRows;
+import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.Run;
@@ -125,7 +125,7 @@ public class AnsweringClaims {
                 .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
                 .toList());
         String own = Origin.of(
-                        databases.read(user.required().organisation(), session -> new SupplyRows(session).asOwn(named)))
+                        databases.read(user.required().organisation(), session -> new SupplyShipmentRepository(session).asOwn(named)))
                 .items()
                 .stream()
                 .map(Origin.Stretch::name)

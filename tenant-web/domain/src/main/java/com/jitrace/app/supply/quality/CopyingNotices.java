@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.WhereUsed;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -21,7 +21,7 @@ import org.hibernate.Session;
 class CopyingNotices implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Events events;
     private final Clock clock;
     private final WhereUsed whereUsed;
@@ -30,14 +30,14 @@ class CopyingNotices implements Subscriber {
     CopyingNotices(
             Databases databases,
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Events events,
             Clock clock,
             WhereUsed whereUsed) {
         this.whereUsed = whereUsed;
         this.databases = databases;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.events = events;
         this.clock = clock;
     }
@@ -69,7 +69,7 @@ class CopyingNotices implements Subscriber {
     private record Message(NoticeDelivery delivery, QualityNotice notice, List<Origin.Stretch> items) {}
 
     private static Message message(Session session, NoticeGiven given) {
-        Register register = new Register(session);
+        QualityNoticeRepository register = new QualityNoticeRepository(session);
         QualityNotice notice = register.find(given.notice()).orElseThrow();
         return new Message(
                 session.find(NoticeDelivery.class, given.delivery()),
@@ -94,11 +94,11 @@ class CopyingNotices implements Subscriber {
             }
             boolean concerned = haveLeft
                     || message.items().stream()
-                            .anyMatch(some -> model.concerns(session, some.ref(), some.span(), party));
+                            .anyMatch(some -> readModelQueries.concerns(session, some.ref(), some.span(), party));
             if (concerned) {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
                 session.persist(copy);
-                new Register(session).keep(copy, "", message.items(), 0);
+                new QualityNoticeRepository(session).keep(copy, "", message.items(), 0);
                 events.publish(
                         session,
                         new NoticeReceived(

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.recall.RecallCoverage;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -12,18 +12,18 @@ import org.hibernate.Session;
 @Dependent
 class CustomerRecallQueries {
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    CustomerRecallQueries(Session session, ReadModel model) {
+    CustomerRecallQueries(Session session, ReadModelQueries readModelQueries) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Its own recalls of this time that are in force; none if it has never taken another brand's goods. */
     List<RecallCoverage> publishedAt(long blockTime) {
         return Allotments.hasStandIns(session)
-                ? RecallCoverage.read(model, session, flag -> flag.blockTime() == blockTime)
+                ? RecallCoverage.read(readModelQueries, session, flag -> flag.blockTime() == blockTime)
                 : List.of();
     }
 }

@@ -3,14 +3,14 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.WhereUsed;
-import com.jitrace.app.sync.readmodel.Genealogy;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,25 +25,25 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class FindingWarnings {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final WhereUsed whereUsed;
 
     @Inject
-    FindingWarnings(Databases databases, ReadModel model, WhereUsed whereUsed) {
+    FindingWarnings(Databases databases, ReadModelQueries readModelQueries, WhereUsed whereUsed) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.whereUsed = whereUsed;
     }
 
     /** Holds come last, with only the items that no other warning has. */
     List<Warning> all(OrganisationId brand) {
         List<Warning> all = new ArrayList<>();
-        for (QualityNotice notice : databases.of(brand, session -> new Register(session).warningCustomers())) {
+        for (QualityNotice notice : databases.of(brand, session -> new QualityNoticeRepository(session).warningCustomers())) {
             String words =
                     notice.customerWords().isEmpty() ? StandardWords.CRITICAL_FAULT.stored() : notice.customerWords();
             all.add(new Warning(notice.id(), fault(words, notice.finding().severity()), ofNotice(brand, notice)));
         }
-        databases.of(brand, model::recallsInForce).stream()
+        databases.of(brand, readModelQueries::recallsInForce).stream()
                 .map(RecallFlag::doc)
                 .distinct()
                 .forEach(document -> all.add(new Warning(
@@ -53,7 +53,7 @@ class FindingWarnings {
         all.add(new Warning(
                 "holds",
                 fault(StandardWords.HELD.stored(), Severity.MAJOR),
-                ofHolds(brand, Holds::allInForce).without(Warning.itemsOf(all))));
+                ofHolds(brand, PartHoldRepository::allInForce).without(Warning.itemsOf(all))));
         return all;
     }
 
@@ -67,7 +67,7 @@ class FindingWarnings {
     Pieces ofNotice(OrganisationId brand, QualityNotice notice) {
         return affected(
                 brand,
-                databases.of(brand, session -> new Register(session).pieces(notice)),
+                databases.of(brand, session -> new QualityNoticeRepository(session).pieces(notice)),
                 Stream.of(notice.lot()).filter(lot -> !lot.isEmpty()));
     }
 
@@ -75,29 +75,29 @@ class FindingWarnings {
     Pieces ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
         Pieces items = databases.of(
                 brand,
-                session -> RecallCoverage.read(model, session, wanted).stream()
+                session -> RecallCoverage.read(readModelQueries, session, wanted).stream()
                         .flatMap(recall -> recall.items().entrySet().stream())
-                        .filter(batch -> model.batch(session, batch.getKey()).isPresent())
+                        .filter(batch -> readModelQueries.batch(session, batch.getKey()).isPresent())
                         .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
                         .reduce(Pieces.NONE, Pieces::or));
         return affected(
                 brand,
                 items,
-                databases.of(brand, model::recallsInForce).stream()
+                databases.of(brand, readModelQueries::recallsInForce).stream()
                         .filter(wanted)
                         .map(RecallFlag::target)
                         .filter(one -> one.scope().equals("lot"))
                         .map(RecallFlag.Target::target));
     }
 
-    Pieces ofHolds(OrganisationId brand, Function<Holds, List<PartHold.Target>> which) {
-        List<PartHold.Target> targets = databases.of(brand, session -> which.apply(new Holds(session)));
+    Pieces ofHolds(OrganisationId brand, Function<PartHoldRepository, List<PartHold.Target>> which) {
+        List<PartHold.Target> targets = databases.of(brand, session -> which.apply(new PartHoldRepository(session)));
         // a hold can name any numbers
         Pieces items = databases.of(
                 brand,
                 session -> Pieces.of(targets.stream()
                         .filter(one -> one.scope().equals(PartHold.ITEMS))
-                        .flatMap(one -> model
+                        .flatMap(one -> readModelQueries
                                 .batch(session, one.target())
                                 .flatMap(batch ->
                                         new Run.Span(0, batch.count() - 1).and(new Run.Span(one.first(), one.last())))
@@ -116,12 +116,12 @@ class FindingWarnings {
                 .flatMap(lot -> databases
                         .of(
                                 brand,
-                                session -> new Genealogy(session)
+                                session -> new PartQueries(session)
                                         .lot(lot)
                                         .map(own -> new Origin(
                                                 "",
                                                 lot,
-                                                model.madeIn(session, lot).stream()
+                                                readModelQueries.madeIn(session, lot).stream()
                                                         .map(row -> new Origin.Stretch(
                                                                 row.ref(),
                                                                 row.run().span()))

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.Origin;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public class GivingNotices {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final NamedGoodsFinder named;
     private final Events events;
 
@@ -49,12 +49,12 @@ public class GivingNotices {
     GivingNotices(
             UnitOfWork unitOfWork,
             Organisations organisations,
-            BatchOwners batchOwners,
+            BatchOwnerRepository batchOwnerRepository,
             NamedGoodsFinder named,
             Events events) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.named = named;
         this.events = events;
     }
@@ -110,7 +110,7 @@ public class GivingNotices {
 
     private String keepOwn(Session session, QualityNotice notice, Goods goods) {
         session.persist(notice);
-        new Register(session).keep(notice, "", goods.items(), 0);
+        new QualityNoticeRepository(session).keep(notice, "", goods.items(), 0);
         events.publish(
                 session,
                 new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), NoticeChanged.Change.WRITTEN));
@@ -135,7 +135,7 @@ public class GivingNotices {
             session.persist(one);
             events.publish(
                     session, new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
-            new Register(session).keep(notice, one.id(), share.getValue(), place);
+            new QualityNoticeRepository(session).keep(notice, one.id(), share.getValue(), place);
             place += share.getValue().size();
         }
         return notice.id();
@@ -146,7 +146,7 @@ public class GivingNotices {
         Set<OrganisationId> tenants = customers.stream().map(Party::tenant).collect(Collectors.toSet());
         Map<OrganisationId, List<Origin.Stretch>> shares = new LinkedHashMap<>();
         for (Origin.Stretch some : goods.items()) {
-            batchOwners
+            batchOwnerRepository
                     .owner(some.ref())
                     .filter(tenants::contains)
                     .ifPresent(tenant -> shares.computeIfAbsent(tenant, t -> new ArrayList<>())

@@ -68,7 +68,7 @@ public class HandlingNotices {
                 return new NotDone(notice.isHeld() ? "quality.held-already" : "quality.closed-already");
             }
             String reason = reason(notice);
-            List<String> holds = holding.hold(session, who, targets(new Register(session).goods(notice)), reason);
+            List<String> holds = holding.hold(session, who, targets(new QualityNoticeRepository(session).goods(notice)), reason);
             notice.held(clock.millis());
             return note(session, notice, deed(QualityNotice.State.HELD, "", holds));
         });
@@ -98,7 +98,7 @@ public class HandlingNotices {
     public Outcome askRecall(String id, RecallNotice words) {
         SignedIn who = user.required();
         Optional<Origin> origin = databases.of(who.organisation(), session -> {
-            Register register = new Register(session);
+            QualityNoticeRepository register = new QualityNoticeRepository(session);
             return register.handled(id).map(notice -> register.goods(notice).origin(notice.about()));
         });
         if (origin.isEmpty()) {
@@ -112,7 +112,7 @@ public class HandlingNotices {
 
             @Override
             public void asked(Session session, List<String> approvals) {
-                QualityNotice notice = new Register(session).handled(id).orElseThrow();
+                QualityNotice notice = new QualityNoticeRepository(session).handled(id).orElseThrow();
                 notice.recallAsked();
                 note(session, notice, deed(QualityNotice.State.RECALL_ASKED, words.reason(), approvals));
             }
@@ -123,7 +123,7 @@ public class HandlingNotices {
     }
 
     private static Optional<String> refuseRecall(Session session, String id) {
-        Register register = new Register(session);
+        QualityNoticeRepository register = new QualityNoticeRepository(session);
         QualityNotice notice = register.handled(id).orElseThrow();
         if (!notice.isOpen()) {
             return Optional.of("quality.closed-already");
@@ -148,18 +148,18 @@ public class HandlingNotices {
     private Outcome change(String id, BiFunction<Session, QualityNotice, Outcome> change) {
         return databases.of(
                 user.required().organisation(),
-                session -> new Register(session)
+                session -> new QualityNoticeRepository(session)
                         .handled(id)
                         .map(notice -> change.apply(session, notice))
                         .orElseGet(Unknown::new));
     }
 
-    private Register.Deed deed(QualityNotice.State done, String words, List<String> made) {
-        return new Register.Deed(done, user.required(), clock.millis(), words, made);
+    private QualityNoticeRepository.Deed deed(QualityNotice.State done, String words, List<String> made) {
+        return new QualityNoticeRepository.Deed(done, user.required(), clock.millis(), words, made);
     }
 
-    private static Outcome note(Session session, QualityNotice notice, Register.Deed deed) {
-        new Register(session).step(notice, deed);
+    private static Outcome note(Session session, QualityNotice notice, QualityNoticeRepository.Deed deed) {
+        new QualityNoticeRepository(session).step(notice, deed);
         return new Done(notice.state(), deed.outcome());
     }
 }

@@ -3,14 +3,14 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.link.SupplyRows;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.link.SupplyShipmentRepository;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.TracingParts;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,13 +40,13 @@ class NamedGoodsFinder {
 
     private final Databases databases;
     private final TracingParts tracing;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    NamedGoodsFinder(Databases databases, TracingParts tracing, ReadModel model) {
+    NamedGoodsFinder(Databases databases, TracingParts tracing, ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.tracing = tracing;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** @param makers the supplier's parties; empty when a manufacturer asks */
@@ -54,7 +54,7 @@ class NamedGoodsFinder {
         String text = typed.trim();
         Optional<Origin> origin = tracing.find(text);
         return databases.of(self, session -> {
-            List<StoredRecord> records = new SupplyRows(session).withoutStandIns(new Parts(session).numbered(text));
+            List<StoredRecord> records = new SupplyShipmentRepository(session).withoutStandIns(new PartRepository(session).numbered(text));
             boolean lot = origin.filter(found -> !found.lot().isEmpty()).isPresent();
             if (severalLots(records, makers) || lot && !records.isEmpty()) {
                 return new Several();
@@ -104,7 +104,7 @@ class NamedGoodsFinder {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        return new RunRows(session)
+        return new RunRepository(session)
                 .bounds(Sql.of("r.ref = ?", text)).stream()
                         .map(items -> Run.Span.of(items).getFirst())
                         .map(span -> stretch(text, span.first(), span.last()))
@@ -114,11 +114,11 @@ class NamedGoodsFinder {
     private List<Origin.Stretch> own(Session session, Origin.Stretch some, Set<String> makers) {
         Run.Span span = some.span();
         List<Run.Span> own = makers.isEmpty()
-                ? model.runs(session, some.ref(), span.first(), span.last()).stream()
+                ? readModelQueries.runs(session, some.ref(), span.first(), span.last()).stream()
                         .filter(run -> !run.state().status().isEmpty())
                         .map(Run::span)
                         .toList()
-                : model.handled(session, some.ref(), span, makers);
+                : readModelQueries.handled(session, some.ref(), span, makers);
         return own.stream().map(known -> new Origin.Stretch(some.ref(), known)).toList();
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.supplied.Pairing;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.goods.supplied.SupplyLinksChanged;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -79,7 +79,7 @@ class PassingWarnings implements Subscriber {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = unitOfWork.readDatabaseOf(brand, session -> new SupplyLinks(session).parties());
+        List<String> parties = unitOfWork.readDatabaseOf(brand, session -> new SupplyLinkQueries(session).parties());
         if (parties.isEmpty()) {
             return Result.DONE;
         }
@@ -104,7 +104,7 @@ class PassingWarnings implements Subscriber {
     private void pass(OrganisationId brand, Party supplier, List<Warning> warnings) {
         List<Pairing> links = unitOfWork.readDatabaseOf(
                 brand,
-                session -> new SupplyLinks(session)
+                session -> new SupplyLinkQueries(session)
                         .issuedTo(supplier.id(), Warning.itemsOf(warnings).refs()));
         List<Warning> theirs = warnings.stream()
                 .map(one -> one.about(standIns(links, one.items())))
@@ -125,7 +125,7 @@ class PassingWarnings implements Subscriber {
     private Optional<Warning> voided(OrganisationId brand, Party supplier) {
         FaultDescription fault = new FaultDescription(
                 StandardWords.SUPPLY_VOIDED.stored(), StandardWords.ASK_SUPPLIER.stored(), Severity.MAJOR);
-        return unitOfWork.readDatabaseOf(brand, session -> new SupplyLinks(session).voided(supplier.id())).stream()
+        return unitOfWork.readDatabaseOf(brand, session -> new SupplyLinkQueries(session).voided(supplier.id())).stream()
                 .map(pairs -> Pieces.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
                 .reduce(Pieces::or)
                 .filter(items -> !items.isEmpty())
@@ -142,7 +142,7 @@ class PassingWarnings implements Subscriber {
     }
 
     private boolean noteDelivery(Session session, Party supplier, Warning warning) {
-        Register register = new Register(session);
+        QualityNoticeRepository register = new QualityNoticeRepository(session);
         register.find(warning.cause())
                 .filter(notice -> register.tellings(notice).stream()
                         .noneMatch(one -> one.party().equals(supplier.id())))

@@ -20,7 +20,7 @@ import org.hibernate.Session;
 @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class ReadingNotices {
     /** Most rows in one list. */
-    public static final int ROWS_MAX = Register.ROWS_MAX;
+    public static final int ROWS_MAX = QualityNoticeRepository.ROWS_MAX;
 
     /**
      * A manufacturer for which the notice is meant.
@@ -53,7 +53,7 @@ public class ReadingNotices {
 
     /** The same after the first {@code offset}. */
     public List<QualityNotice> all(int offset) {
-        return databases.of(user.required().organisation(), session -> new Register(session).all(offset));
+        return databases.of(user.required().organisation(), session -> new QualityNoticeRepository(session).all(offset));
     }
 
     public Optional<View> find(String id) {
@@ -69,12 +69,12 @@ public class ReadingNotices {
     /** What became of the recall of an open notice. */
     public NoticeRecall readRecall(QualityNotice notice) {
         return notice.state() == QualityNotice.State.RECALL_ASKED
-                ? databases.of(user.required().organisation(), session -> new Register(session).recall(notice))
+                ? databases.of(user.required().organisation(), session -> new QualityNoticeRepository(session).recall(notice))
                 : NoticeRecall.NONE;
     }
 
     private static Optional<Rows> rows(Session session, String id) {
-        Register register = new Register(session);
+        QualityNoticeRepository register = new QualityNoticeRepository(session);
         return register.find(id)
                 .map(notice ->
                         new Rows(notice, register.goods(notice), register.steps(notice), register.tellings(notice)));

@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -26,16 +26,16 @@ import org.hibernate.Session;
 class ReceivingWarnings {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final HoldingParts holding;
     private final Events events;
 
     @Inject
     ReceivingWarnings(
-            UnitOfWork unitOfWork, Organisations organisations, ReadModel model, HoldingParts holding, Events events) {
+            UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, HoldingParts holding, Events events) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.holding = holding;
         this.events = events;
     }
@@ -50,7 +50,7 @@ class ReceivingWarnings {
         Pieces warned = Warning.itemsOf(warnings);
         unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
             Map<String, Pieces> known = new HashMap<>();
-            for (QualityNotice notice : new Register(session).passedOnBy(source)) {
+            for (QualityNotice notice : new QualityNoticeRepository(session).passedOnBy(source)) {
                 known.merge(
                         notice.cause(),
                         update(session, notice, Optional.ofNullable(byCause.get(notice.cause())), warned),
@@ -78,7 +78,7 @@ class ReceivingWarnings {
 
     private void add(Session session, QualityNotice notice, Pieces items) {
         session.persist(notice);
-        new Register(session).replaceItems(notice, items);
+        new QualityNoticeRepository(session).replaceItems(notice, items);
         if (notice.finding().severity() == Severity.CRITICAL) {
             holding.holdFor(session, notice.id(), items, StandardWords.CRITICAL_FAULT.stored());
             notice.held(unitOfWork.now());
@@ -87,14 +87,14 @@ class ReceivingWarnings {
 
     /** Returns the items for which the notice still stands. */
     private Pieces update(Session session, QualityNotice notice, Optional<Warning> warning, Pieces warned) {
-        Pieces before = new Register(session).pieces(notice);
+        Pieces before = new QualityNoticeRepository(session).pieces(notice);
         Pieces left = before.and(warning.map(Warning::items).orElse(Pieces.NONE));
         if (left.count() < before.count()) {
             holding.narrow(session, notice.id(), left, StandardWords.CRITICAL_FAULT.stored());
             if (left.isEmpty()) {
                 notice.end(unitOfWork.now());
             } else {
-                new Register(session).replaceItems(notice, left);
+                new QualityNoticeRepository(session).replaceItems(notice, left);
             }
             publish(
                     session,
@@ -120,7 +120,7 @@ class ReceivingWarnings {
                 Catalogue.names(
                         session,
                         items.refs().stream()
-                                .flatMap(ref -> model.batch(session, ref).stream())
+                                .flatMap(ref -> readModelQueries.batch(session, ref).stream())
                                 .map(CertifiedBatch::productId)
                                 .distinct()
                                 .toList()));

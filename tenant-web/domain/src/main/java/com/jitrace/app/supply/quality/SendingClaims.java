@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.trace.Origin;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -39,14 +39,14 @@ public class SendingClaims {
     public record Standing(String supplier, Claim.State state) {}
 
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Events events;
     private final Clock clock;
 
     @Inject
-    SendingClaims(UnitOfWork unitOfWork, ReadModel model, Events events, Clock clock) {
+    SendingClaims(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, Events events, Clock clock) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.events = events;
         this.clock = clock;
     }
@@ -57,7 +57,7 @@ public class SendingClaims {
             return Outcome.DAYS;
         }
         LocalDate due = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(answerDays);
-        Optional<Map<String, String>> sent = unitOfWork.inOwnDatabase(session -> new Register(session)
+        Optional<Map<String, String>> sent = unitOfWork.inOwnDatabase(session -> new QualityNoticeRepository(session)
                 .handled(notice)
                 .filter(found -> found.isOpen() && found.fromParty().isEmpty())
                 .map(found -> keep(session, found, due)));
@@ -68,7 +68,7 @@ public class SendingClaims {
 
     /** Returns the ids of the new claims by the supplier's party. */
     private Map<String, String> keep(Session session, QualityNotice notice, LocalDate due) {
-        Goods goods = new Register(session).goods(notice);
+        Goods goods = new QualityNoticeRepository(session).goods(notice);
         Map<String, String> claims = new TreeMap<>();
         List<String> makers = Sql.of(
                         "SELECT DISTINCT author FROM rm_event WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
@@ -78,7 +78,7 @@ public class SendingClaims {
                 .texts(session);
         for (String party : makers) {
             List<Origin.Stretch> share = goods.within(goods.items().stream()
-                            .flatMap(some -> model.handled(session, some.ref(), some.span(), Set.of(party)).stream()
+                            .flatMap(some -> readModelQueries.handled(session, some.ref(), some.span(), Set.of(party)).stream()
                                     .map(span -> new Origin.Stretch(some.ref(), span)))
                             .toList())
                     .items();

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -30,7 +30,7 @@ public class TellingCustomers {
     /** Whether any goods of the signed-in brand went to a manufacturer under their own codes. */
     public boolean hasCustomers() {
         return !unitOfWork
-                .inOwnDatabase(session -> new SupplyLinks(session).parties())
+                .inOwnDatabase(session -> new SupplyLinkQueries(session).parties())
                 .isEmpty();
     }
 
@@ -45,7 +45,7 @@ public class TellingCustomers {
     }
 
     private HandlingNotices.Outcome tell(String id, String words, Predicate<QualityNotice> allowed, String otherwise) {
-        HandlingNotices.Outcome outcome = unitOfWork.inOwnDatabase(session -> new Register(session)
+        HandlingNotices.Outcome outcome = unitOfWork.inOwnDatabase(session -> new QualityNoticeRepository(session)
                 .handled(id)
                 .<HandlingNotices.Outcome>map(notice -> {
                     if (!allowed.test(notice)) {

@@ -92,7 +92,7 @@ class WarningHolders implements Subscriber {
 
     private void warnOfNotice(OrganisationId brand, String id, StoredEvent event) {
         databases
-                .of(brand, session -> new Register(session).find(id))
+                .of(brand, session -> new QualityNoticeRepository(session).find(id))
                 .filter(notice -> notice.isOpen()
                         && (notice.warnsCustomers() || !notice.fromParty().isEmpty()))
                 .ifPresent(notice -> warn(

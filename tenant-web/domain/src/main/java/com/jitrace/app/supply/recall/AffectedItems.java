@@ -4,9 +4,9 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
@@ -25,11 +25,11 @@ final class AffectedItems {
     /** Items first…last of a batch. */
     private record Span(String ref, int first, int last) {}
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
 
-    AffectedItems(ReadModel model, Session session) {
-        this.model = model;
+    AffectedItems(ReadModelQueries readModelQueries, Session session) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
     }
 
@@ -42,7 +42,7 @@ final class AffectedItems {
                 return Optional.empty();
             }
             for (Span span : spans.get()) {
-                for (Run run : model.runs(session, span.ref(), span.first(), span.last())) {
+                for (Run run : readModelQueries.runs(session, span.ref(), span.first(), span.last())) {
                     effect = effect.and(run, span.first(), span.last());
                 }
             }
@@ -58,7 +58,7 @@ final class AffectedItems {
     Set<ItemState> states(List<Scope> scopes) {
         return scopes.stream()
                 .flatMap(scope -> spans(scope).orElse(List.of()).stream())
-                .flatMap(span -> model.runs(session, span.ref(), span.first(), span.last()).stream())
+                .flatMap(span -> readModelQueries.runs(session, span.ref(), span.first(), span.last()).stream())
                 .map(Run::state)
                 .collect(Collectors.toSet());
     }
@@ -74,20 +74,20 @@ final class AffectedItems {
 
     private Optional<List<Span>> spans(Scope scope) {
         if (scope instanceof Scope.OfProduct product) {
-            return model.product(session, product.product())
-                    .map(known -> model.batchesOf(session, known.id()).stream()
+            return readModelQueries.product(session, product.product())
+                    .map(known -> readModelQueries.batchesOf(session, known.id()).stream()
                             .map(AffectedItems::whole)
                             .toList());
         } else if (scope instanceof Scope.OfBatch batch) {
-            return model.batch(session, batch.batch()).map(known -> List.of(whole(known)));
+            return readModelQueries.batch(session, batch.batch()).map(known -> List.of(whole(known)));
         } else if (scope instanceof Scope.OfItems some) {
             return items(some.items());
         } else if (scope instanceof Scope.OfLot lot) {
             return Optional.ofNullable(session.find(CertifiedLot.class, lot.lot()))
-                    .map(known -> spans(model.madeIn(session, known.id())));
+                    .map(known -> spans(readModelQueries.madeIn(session, known.id())));
         }
         String unit = ((Scope.OfUnit) scope).unit();
-        Units units = new Units(session);
+        UnitRepository units = new UnitRepository(session);
         return units.find(unit).map(known -> spans(units.contents(known.id()))).filter(spans -> !spans.isEmpty());
     }
 
@@ -104,7 +104,7 @@ final class AffectedItems {
     private Optional<List<Span>> items(List<BatchItems> items) {
         List<Span> spans = new ArrayList<>();
         for (BatchItems ofBatch : items) {
-            Optional<CertifiedBatch> batch = model.batch(session, ofBatch.batch());
+            Optional<CertifiedBatch> batch = readModelQueries.batch(session, ofBatch.batch());
             for (Ranges.Range range : ofBatch.ranges().ranges()) {
                 if (batch.isEmpty() || range.last() >= batch.get().count()) {
                     return Optional.empty();

@@ -3,12 +3,12 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.MarketLanguages;
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,12 +30,12 @@ public class FindingRecallMarkets {
     public record RecallMarket(Language language, List<String> countries) {}
 
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    FindingRecallMarkets(UnitOfWork unitOfWork, ReadModel model) {
+    FindingRecallMarkets(UnitOfWork unitOfWork, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Where the goods were sold or are, and the territories of their partners, who may record nothing. Without scopes, those of all partners. */
@@ -56,20 +56,20 @@ public class FindingRecallMarkets {
     public Set<String> languagesOf(RecallNotice notice) {
         return unitOfWork
                 .inOwnDatabase(session ->
-                        notice.completedFrom(BrandPhrases.read(session, List.of(notice.reason(), notice.remedy()))))
+                        notice.completedFrom(BrandPhraseRepository.read(session, List.of(notice.reason(), notice.remedy()))))
                 .translations()
                 .keySet();
     }
 
     private List<String> countries(Session session, List<Scope> scopes) {
-        Set<ItemState> states = new AffectedItems(model, session).states(scopes);
+        Set<ItemState> states = new AffectedItems(readModelQueries, session).states(scopes);
         Set<String> holders = states.stream()
                 .filter(state -> state.status().equals(ItemState.RELEASED))
                 .map(state -> state.addressee().isEmpty() ? state.custodian() : state.addressee())
                 .collect(Collectors.toSet());
         return Stream.concat(
                         states.stream().map(state -> state.region().isEmpty() ? state.place() : state.region()),
-                        model.authorisations(session).stream()
+                        readModelQueries.authorisations(session).stream()
                                 .filter(right -> scopes.isEmpty() || holders.contains(right.toParty()))
                                 .flatMap(right -> right.regions().stream()))
                 .map(Areas::country)

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Recall;
@@ -15,12 +15,12 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class LostRecalls {
     private final RecallSubjects subjects;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
 
     @Inject
-    LostRecalls(RecallSubjects subjects, Documents documents) {
+    LostRecalls(RecallSubjects subjects, DocumentRepository documentRepository) {
         this.subjects = subjects;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
     }
 
     public String subject(Session session, Scope scope) {
@@ -29,12 +29,12 @@ public class LostRecalls {
 
     /** The chain has only the hash of the brand's text; if the backup lacks the text, consumers read a general one. */
     public Recall withText(Session session, Recall lost) {
-        if (lost.doc().flatMap(hash -> documents.document(session, hash)).isPresent()) {
+        if (lost.doc().flatMap(hash -> documentRepository.document(session, hash)).isPresent()) {
             return lost;
         }
         RecallNotice notice =
                 general(Language.ENGLISH, Map.of(Language.CHINESE.tag(), general(Language.CHINESE, Map.of())));
-        return new Recall(lost.scope(), lost.reason(), Optional.of(documents.storeDocument(session, notice.json())));
+        return new Recall(lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(session, notice.json())));
     }
 
     private static RecallNotice general(Language language, Map<String, RecallNotice> translations) {

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class NamedScopes {
 
     /** The unit, unless it is empty, and the items that have left it: the chain flags only what is inside. */
     static List<Scope> ofUnit(Session session, String unit) {
-        Units packed = new Units(session);
+        UnitRepository packed = new UnitRepository(session);
         Pieces inside = Pieces.of(packed.contents(unit).stream()
                 .map(row -> new Pieces.Stretch(row.ref(), row.run().span()))
                 .toList());

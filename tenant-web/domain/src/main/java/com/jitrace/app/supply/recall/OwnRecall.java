@@ -4,7 +4,7 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.RecallFlag;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Limits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ record OwnRecall(long id, List<RecallFlag> flags) {
         return switch (flag.target().scope()) {
             case "product" -> session.find(CertifiedProduct.class, target) != null;
             case "lot" -> session.find(CertifiedLot.class, target) != null;
-            case "unit" -> new Units(session).wasRecalledByOwnBrand(target);
+            case "unit" -> new UnitRepository(session).wasRecalledByOwnBrand(target);
             default -> session.find(CertifiedBatch.class, target) != null;
         };
     }

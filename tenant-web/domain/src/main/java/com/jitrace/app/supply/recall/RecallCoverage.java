@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.ItemName;
 import java.util.BitSet;
@@ -19,13 +19,13 @@ import org.hibernate.Session;
  */
 public record RecallCoverage(long blockTime, String document, Map<String, BitSet> items) {
     /** In a transaction on the brand's database. */
-    public static List<RecallCoverage> read(ReadModel model, Session session, Predicate<RecallFlag> wanted) {
-        return model.recallsInForce(session).stream()
+    public static List<RecallCoverage> read(ReadModelQueries readModelQueries, Session session, Predicate<RecallFlag> wanted) {
+        return readModelQueries.recallsInForce(session).stream()
                 .filter(wanted)
                 .collect(Collectors.groupingBy(RecallFlag::leafIndex))
                 .values()
                 .stream()
-                .map(flags -> of(model, session, flags))
+                .map(flags -> of(readModelQueries, session, flags))
                 .toList();
     }
 
@@ -35,19 +35,19 @@ public record RecallCoverage(long blockTime, String document, Map<String, BitSet
     }
 
     /** Empty unless the recall with this id is in force. */
-    public static Optional<RecallCoverage> of(ReadModel model, Session session, long id) {
+    public static Optional<RecallCoverage> of(ReadModelQueries readModelQueries, Session session, long id) {
         return OwnRecall.all(session).stream()
                 .filter(recall -> recall.id() == id)
                 .map(OwnRecall::inForce)
                 .filter(flags -> !flags.isEmpty())
                 .findFirst()
-                .map(flags -> of(model, session, flags));
+                .map(flags -> of(readModelQueries, session, flags));
     }
 
-    private static RecallCoverage of(ReadModel model, Session session, List<RecallFlag> flags) {
+    private static RecallCoverage of(ReadModelQueries readModelQueries, Session session, List<RecallFlag> flags) {
         return new RecallCoverage(
                 flags.getFirst().blockTime(),
                 flags.getFirst().doc(),
-                new AffectedItems(model, session).indices(RecallSubjects.scope(flags)));
+                new AffectedItems(readModelQueries, session).indices(RecallSubjects.scope(flags)));
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.translation.BrandPhrases;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,30 +16,30 @@ import org.hibernate.Session;
 @ApplicationScoped
 class RecallRequests {
     private final TwoPersons persons;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final RecallSubjects subjects;
     private final RecalledProducts products;
 
     @Inject
-    RecallRequests(TwoPersons persons, Documents documents, RecallSubjects subjects, RecalledProducts products) {
+    RecallRequests(TwoPersons persons, DocumentRepository documentRepository, RecallSubjects subjects, RecalledProducts products) {
         this.products = products;
         this.persons = persons;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.subjects = subjects;
     }
 
     /** Stores the notice, and returns what a request says of it. */
     CanonicalJson words(Session session, RecallNotice typed) {
-        RecallNotice notice = typed.completedFrom(BrandPhrases.read(session, List.of(typed.reason(), typed.remedy())));
+        RecallNotice notice = typed.completedFrom(BrandPhraseRepository.read(session, List.of(typed.reason(), typed.remedy())));
         return CanonicalJson.EMPTY
-                .with(Recalling.NOTICE, documents.storeDocument(session, notice.json()))
+                .with(Recalling.NOTICE, documentRepository.storeDocument(session, notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }
 
     /** The stored notice with this hash. */
     Optional<RecallNotice> notice(Session session, String hash) {
-        return documents.document(session, hash).map(RecallNotice::of);
+        return documentRepository.document(session, hash).map(RecallNotice::of);
     }
 
     /** Returns the id of the request. */

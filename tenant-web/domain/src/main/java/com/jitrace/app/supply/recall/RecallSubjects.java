@@ -2,9 +2,9 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Ranges;
@@ -22,14 +22,14 @@ class RecallSubjects {
     private static final int SUBJECT_CHARACTERS_MAX = 100;
 
     private final Catalogue catalogue;
-    private final Lots lots;
-    private final UnitLabels units;
+    private final LotRepository lotRepository;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    RecallSubjects(Catalogue catalogue, Lots lots, UnitLabels units) {
+    RecallSubjects(Catalogue catalogue, LotRepository lotRepository, UnitLabelRepository unitLabelRepository) {
         this.catalogue = catalogue;
-        this.lots = lots;
-        this.units = units;
+        this.lotRepository = lotRepository;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** The goods of one entry's flags. An entry has several flags only when it names items. */
@@ -54,9 +54,9 @@ class RecallSubjects {
         if (scope instanceof Scope.OfProduct product) {
             return catalogue.find(session, product.product()).map(Product::name).orElse(product.product());
         } else if (scope instanceof Scope.OfLot lot) {
-            return lots.label(session, lot.lot()).orElse(lot.lot());
+            return lotRepository.label(session, lot.lot()).orElse(lot.lot());
         } else if (scope instanceof Scope.OfUnit unit) {
-            return units.sscc(session, unit.unit()).orElse(unit.unit());
+            return unitLabelRepository.sscc(session, unit.unit()).orElse(unit.unit());
         } else if (scope instanceof Scope.OfItems some) {
             List<String> parts = some.items().stream()
                     .map(one -> one.batch() + " "
@@ -79,13 +79,13 @@ class RecallSubjects {
      * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
      */
     List<Scope> named(Session session, String label, Optional<String> product) {
-        List<Scope> found = lots.labelled(session, label).stream()
+        List<Scope> found = lotRepository.labelled(session, label).stream()
                 .filter(lot -> product.map(lot.productId()::equals).orElse(true))
                 .filter(lot -> session.find(CertifiedLot.class, lot.id()) != null)
                 .<Scope>map(lot -> new Scope.OfLot(lot.id()))
                 .toList();
         return found.isEmpty()
-                ? units.unit(session, label)
+                ? unitLabelRepository.unit(session, label)
                         .map(unit -> NamedScopes.ofUnit(session, unit))
                         .orElse(List.of())
                 : found;

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,7 +52,7 @@ public class RecalledProducts {
             case Scope.OfUnit unit ->
                 ofBatches(
                         session,
-                        new Units(session).packings(unit.unit()).stream().map(step -> step.ref()));
+                        new UnitRepository(session).packings(unit.unit()).stream().map(step -> step.ref()));
         };
     }
 

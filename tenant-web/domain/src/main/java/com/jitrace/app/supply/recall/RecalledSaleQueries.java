@@ -5,7 +5,7 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.sync.document.Opening;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SaleQueries;
 import jakarta.enterprise.context.Dependent;
@@ -30,12 +30,12 @@ class RecalledSaleQueries {
     private record Found(long recall, String ref, Run.Span items, SaleQueries.Sale sale) {}
 
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    RecalledSaleQueries(Session session, ReadModel model) {
+    RecalledSaleQueries(Session session, ReadModelQueries readModelQueries) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The parties that have sold items that a recall of this block covers, also if the brand recorded it for them. */
@@ -43,7 +43,7 @@ class RecalledSaleQueries {
         List<OwnRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
                 .toList();
-        Set<String> sellers = new AffectedItems(model, session)
+        Set<String> sellers = new AffectedItems(readModelQueries, session)
                         .states(recalls.stream()
                                 .map(recall -> RecallSubjects.scope(recall.inForce()))
                                 .toList())
@@ -65,7 +65,7 @@ class RecalledSaleQueries {
     private List<Found> find(List<OwnRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
         for (OwnRecall recall : recalls) {
-            new TreeMap<>(new AffectedItems(model, session).indices(RecallSubjects.scope(recall.inForce())))
+            new TreeMap<>(new AffectedItems(readModelQueries, session).indices(RecallSubjects.scope(recall.inForce())))
                     .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
         }
         return found;
@@ -78,7 +78,7 @@ class RecalledSaleQueries {
 
     private BitSet soldBy(List<String> authors, String ref, BitSet recalled) {
         BitSet sold = new BitSet();
-        model.runs(session, ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
+        readModelQueries.runs(session, ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD)
                         && authors.contains(run.state().custodian()))
                 .forEach(run -> sold.set(run.first(), run.last() + 1));
@@ -89,7 +89,7 @@ class RecalledSaleQueries {
     /** An item that came back and was sold again counts by its last sale. */
     private void find(long recall, String ref, BitSet recalled, String party, List<Found> found, int rowsMax) {
         List<String> authors = List.of(
-                party, model.batch(session, ref).map(CertifiedBatch::brand).orElse(party));
+                party, readModelQueries.batch(session, ref).map(CertifiedBatch::brand).orElse(party));
         BitSet open = soldBy(authors, ref, recalled);
         if (open.isEmpty() || found.size() >= rowsMax) {
             return;
@@ -147,7 +147,7 @@ class RecalledSaleQueries {
                 "",
                 Catalogue.names(
                         session,
-                        model.batch(session, ref).map(CertifiedBatch::productId).stream()
+                        readModelQueries.batch(session, ref).map(CertifiedBatch::productId).stream()
                                 .toList()));
     }
 }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -50,7 +50,7 @@ public class Recalling {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RecallSubjects subjects;
     private final RecallRequests requests;
 
@@ -58,19 +58,19 @@ public class Recalling {
     Recalling(
             UnitOfWork unitOfWork,
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             RecallSubjects subjects,
             RecallRequests requests) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.subjects = subjects;
         this.requests = requests;
     }
 
     /** The effect that a recall with these scopes would have now; empty when this brand has no such goods on the chain. */
     public Optional<Effect> simulate(List<Scope> scopes) {
-        return unitOfWork.inOwnDatabase(session -> new AffectedItems(model, session).of(scopes));
+        return unitOfWork.inOwnDatabase(session -> new AffectedItems(readModelQueries, session).of(scopes));
     }
 
     /**
@@ -110,7 +110,7 @@ public class Recalling {
             if (refused.isPresent()) {
                 return new NotAsked(refused.get());
             }
-            AffectedItems reach = new AffectedItems(model, session);
+            AffectedItems reach = new AffectedItems(readModelQueries, session);
             List<Effect> effects =
                     scopes.stream().flatMap(scope -> reach.of(scope).stream()).toList();
             if (effects.size() < scopes.size()) {
@@ -139,7 +139,7 @@ public class Recalling {
         SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            Optional<Effect> effect = new AffectedItems(model, session).of(scopes);
+            Optional<Effect> effect = new AffectedItems(readModelQueries, session).of(scopes);
             if (effect.isEmpty()) {
                 return new NotAsked("recall.unknown-goods");
             }

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.Documents;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.Dependent;
@@ -16,15 +16,15 @@ import org.hibernate.Session;
 /** Reads the recalls in force from a brand's database. */
 @Dependent
 class RecallsInForce {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RecallSubjects subjects;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
 
     @Inject
-    RecallsInForce(ReadModel model, RecallSubjects subjects, Documents documents) {
-        this.model = model;
+    RecallsInForce(ReadModelQueries readModelQueries, RecallSubjects subjects, DocumentRepository documentRepository) {
+        this.readModelQueries = readModelQueries;
         this.subjects = subjects;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
     }
 
     /** Those whose index in the log is wanted, oldest first. */
@@ -58,8 +58,8 @@ class RecallsInForce {
         return new RecallProgress(
                 recall.id(),
                 subjects.subject(session, scope),
-                documents.document(session, first.doc()).map(RecallNotice::of),
-                new AffectedItems(model, session).of(scope).orElse(Effect.NOTHING),
+                documentRepository.document(session, first.doc()).map(RecallNotice::of),
+                new AffectedItems(readModelQueries, session).of(scope).orElse(Effect.NOTHING),
                 answers,
                 recall.liftedItems());
     }

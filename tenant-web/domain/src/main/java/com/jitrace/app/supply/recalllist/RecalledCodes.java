@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.readmodel.RecalledItems;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -62,20 +62,20 @@ class RecalledCodes {
             .executor(Runnable::run)
             .build();
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final RevealingCodes revealing;
     private final Clock clock;
 
     @Inject
-    RecalledCodes(Databases databases, ReadModel model, RevealingCodes revealing, Clock clock) {
+    RecalledCodes(Databases databases, ReadModelQueries readModelQueries, RevealingCodes revealing, Clock clock) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.revealing = revealing;
         this.clock = clock;
     }
 
     Snapshot of(OrganisationId brand) {
-        Cursor now = databases.read(brand, model::cursor);
+        Cursor now = databases.read(brand, readModelQueries::cursor);
         return kept.asMap()
                 .compute(
                         brand,
@@ -91,7 +91,7 @@ class RecalledCodes {
     }
 
     private Snapshot read(Session session, OrganisationId brand, Optional<Snapshot> old) {
-        Cursor cursor = model.cursor(session);
+        Cursor cursor = readModelQueries.cursor(session);
         Map<String, Long> sizes = Sql.of("SELECT ref, count FROM code_batch").sums(session);
         List<String> batches = new ArrayList<>();
         List<String> unlisted = new ArrayList<>();
@@ -99,7 +99,7 @@ class RecalledCodes {
         Set<String> adopted = AdoptedSerials.batches(session);
         int room = FILTER_ITEMS_MAX;
         for (Map.Entry<String, BitSet> batch :
-                new TreeMap<>(new RecalledItems(model, session).of(List.copyOf(sizes.keySet()))).entrySet()) {
+                new TreeMap<>(new RecalledItemQueries(readModelQueries, session).of(List.copyOf(sizes.keySet()))).entrySet()) {
             // a serial does not begin with its batch, so it is listed beside its code
             int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
             if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {

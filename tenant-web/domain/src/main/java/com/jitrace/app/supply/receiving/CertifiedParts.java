@@ -11,9 +11,9 @@ import com.jitrace.app.supply.part.RecordFactQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -36,25 +36,25 @@ final class CertifiedParts {
     private record Question(String party, String act, String product, String region, long time) {}
 
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final SupplierAuthorisation authority;
     private final long now;
     private final BlockedParts blocked;
     private final RecordFactQueries records;
     private final Map<Question, Boolean> authorised = new HashMap<>();
 
-    CertifiedParts(Session session, ReadModel model, SupplierAuthorisation authority, long now) {
+    CertifiedParts(Session session, ReadModelQueries readModelQueries, SupplierAuthorisation authority, long now) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.authority = authority;
         this.now = now;
-        this.blocked = new BlockedParts(session, model);
+        this.blocked = new BlockedParts(session, readModelQueries);
         this.records = new RecordFactQueries(session);
     }
 
     /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
     List<KnownPart> of(String ref, List<Run> runs) {
-        Optional<CertifiedBatch> certified = model.batch(session, ref);
+        Optional<CertifiedBatch> certified = readModelQueries.batch(session, ref);
         if (certified.isEmpty()) {
             return List.of();
         }
@@ -122,7 +122,7 @@ final class CertifiedParts {
 
         Stream<KnownPart> parts(Run run) {
             ItemState state = run.state();
-            List<String> units = new Units(session)
+            List<String> units = new UnitRepository(session)
                     .around(state.unit()).stream().map(PackedUnit::id).toList();
             String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
             return IntStream.rangeClosed(run.first(), run.last()).mapToObj(index -> {

@@ -13,10 +13,10 @@ import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.GateParts;
+import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -54,16 +54,16 @@ public class ClearingGates {
     private record WaitingGoods(GateArrival arrival, List<KnownPart> parts) {}
 
     private final UnitOfWork unitOfWork;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final FactFinding finding;
     private final UnitFinding units;
     private final DecisionLog register;
 
     @Inject
     ClearingGates(
-            UnitOfWork unitOfWork, ReadModel model, FactFinding finding, UnitFinding units, DecisionLog register) {
+            UnitOfWork unitOfWork, ReadModelQueries readModelQueries, FactFinding finding, UnitFinding units, DecisionLog register) {
         this.unitOfWork = unitOfWork;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.finding = finding;
         this.units = units;
         this.register = register;
@@ -120,7 +120,7 @@ public class ClearingGates {
     }
 
     private boolean isBuiltIn(Session session, KnownPart part) {
-        return !model.state(session, part.item().ref(), part.item().index())
+        return !readModelQueries.state(session, part.item().ref(), part.item().index())
                 .status()
                 .equals(ItemState.RELEASED);
     }
@@ -193,7 +193,7 @@ public class ClearingGates {
                 || unit.parts().stream().anyMatch(part -> !part.facts().authorisedNow())) {
             return new NotCleared("receiving.open-never");
         }
-        Expectation expected = new GateParts(session).expectation(gate.id());
+        Expectation expected = new GatePartRepository(session).expectation(gate.id());
         GateSample sample = new GateSample(session, gate);
         List<KnownPart> good = unit.good(expected);
         boolean in = !good.isEmpty() && sample.missing(good) == 0;

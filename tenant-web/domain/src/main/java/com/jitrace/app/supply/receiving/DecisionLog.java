@@ -9,7 +9,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.document.Documents;
+import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -52,14 +52,14 @@ class DecisionLog {
 
     private final Outbox outbox;
     private final Clock clock;
-    private final Documents documents;
+    private final DocumentRepository documentRepository;
     private final Ids ids;
 
     @Inject
-    DecisionLog(Outbox outbox, Clock clock, Documents documents, Ids ids) {
+    DecisionLog(Outbox outbox, Clock clock, DocumentRepository documentRepository, Ids ids) {
         this.outbox = outbox;
         this.clock = clock;
-        this.documents = documents;
+        this.documentRepository = documentRepository;
         this.ids = ids;
     }
 
@@ -81,7 +81,7 @@ class DecisionLog {
                 Optional.of(entry.overrules()).filter(id -> !id.isEmpty()),
                 clock.millis(),
                 who);
-        String doc = documents.storeDocument(session, GateScan.document(verdict, gate.lastDoc()));
+        String doc = documentRepository.storeDocument(session, GateScan.document(verdict, gate.lastDoc()));
         Details details = Details.none()
                 .withAt(entry.scan().at())
                 .withPlace(Place.of(gate.region()))
@@ -96,7 +96,7 @@ class DecisionLog {
         GateScan scan = new GateScan(verdict, doc, row);
         session.persist(scan);
         gate.decided(doc);
-        new GateMemory(session).keep(scan, entry.parts());
+        new GateMemoryRepository(session).keep(scan, entry.parts());
         return scan;
     }
 

@@ -12,7 +12,7 @@ import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.part.MakerQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ class FactFinding {
 
     private final Catalogue catalogue;
     private final Organisations organisations;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final KnownRights rights;
     private final MovementRules rules;
     private final Clock clock;
@@ -42,14 +42,14 @@ class FactFinding {
     @Inject
     FactFinding(
             Organisations organisations,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             KnownRights rights,
             MovementRules rules,
             Catalogue catalogue,
             Clock clock) {
         this.catalogue = catalogue;
         this.organisations = organisations;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.rights = rights;
         this.rules = rules;
         this.clock = clock;
@@ -88,23 +88,23 @@ class FactFinding {
     /** One part as it stands now; empty when the chain does not have it. */
     Optional<KnownPart> now(Session session, OwnParties self, String ref, int index) {
         long height = height(session);
-        return new GateMemory(session)
+        return new GateMemoryRepository(session)
                 .complete(certified(session, self, ref, index), height).stream().findFirst();
     }
 
-    /** Height of this transaction's read model. Read it before the facts that {@link GateMemory#complete} completes. */
+    /** Height of this transaction's read model. Read it before the facts that {@link GateMemoryRepository#complete} completes. */
     long height(Session session) {
-        return model.cursor(session).height();
+        return readModelQueries.cursor(session).height();
     }
 
     /** The certified facts about one part, or none. */
     List<KnownPart> certified(Session session, OwnParties self, String ref, int index) {
-        return certified(session, self, Map.of(ref, List.of(new Run(index, index, model.state(session, ref, index)))));
+        return certified(session, self, Map.of(ref, List.of(new Run(index, index, readModelQueries.state(session, ref, index)))));
     }
 
     /** The same for ascending runs, by batch. */
     List<KnownPart> certified(Session session, OwnParties self, Map<String, List<Run>> runs) {
-        CertifiedParts parts = new CertifiedParts(session, model, authority(session, self), clock.millis());
+        CertifiedParts parts = new CertifiedParts(session, readModelQueries, authority(session, self), clock.millis());
         return runs.entrySet().stream()
                 .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())
                 .toList();
@@ -116,7 +116,7 @@ class FactFinding {
             return false;
         }
         PartItem item = part.item();
-        ItemState state = model.state(session, item.ref(), item.index());
+        ItemState state = readModelQueries.state(session, item.ref(), item.index());
         return new MakerQueries(session)
                 .drawerOf(item.ref())
                 .filter(maker -> authority(session, self).at(maker, "commission", item.product(), "", clock.millis()))
@@ -134,7 +134,7 @@ class FactFinding {
 
     private SupplierAuthorisation authority(Session session, OwnParties self) {
         return new SupplierAuthorisation(
-                rights.at(session, self.organisation(), model.cursor(session))
+                rights.at(session, self.organisation(), readModelQueries.cursor(session))
                         .authorisations()
                         .all(),
                 self);

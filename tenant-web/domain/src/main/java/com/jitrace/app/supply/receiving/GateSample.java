@@ -2,7 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.SpecificationVersion;
 import com.jitrace.app.supply.specification.Specification;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.hibernate.Session;
 record GateSample(Session session, ReceivingGate gate) {
     /** The specification for measuring parts of this number, if it has characteristics. */
     Optional<Specification> demanded(String product) {
-        return new Parts(session)
+        return new PartRepository(session)
                 .specification(product)
                 .map(SpecificationVersion::specification)
                 .filter(found -> !found.characteristics().isEmpty());

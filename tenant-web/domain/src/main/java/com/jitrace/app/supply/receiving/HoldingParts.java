@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.HoldChanged;
-import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,7 +27,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class HoldingParts {
     /** Most rows in one list. */
-    public static final int ROWS_MAX = Holds.ROWS_MAX;
+    public static final int ROWS_MAX = PartHoldRepository.ROWS_MAX;
 
     public static final int REASON_CHARACTERS_MAX = 300;
 
@@ -80,19 +80,19 @@ public class HoldingParts {
                         some -> ids.next(),
                         some -> PartHold.Target.ofItems(
                                 some.ref(), some.span().first(), some.span().last())));
-        new Holds(session).placeFor(cause, byId, reason, clock.millis());
+        new PartHoldRepository(session).placeFor(cause, byId, reason, clock.millis());
         return byId.keySet();
     }
 
     /** Lifts such holds, except for these items. What a person has lifted stays free. */
     public void narrow(Session session, String cause, Pieces kept, String reason) {
         DecisionLog.lock(session);
-        Pieces held = Pieces.of(new Holds(session)
+        Pieces held = Pieces.of(new PartHoldRepository(session)
                 .liftFor(cause, clock.millis()).stream()
                         .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
                         .toList());
         holdFor(session, cause, held.and(kept), reason);
-        held.refs().forEach(ref -> new GateMemory(session).lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
+        held.refs().forEach(ref -> new GateMemoryRepository(session).lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
     }
 
     /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
@@ -117,7 +117,7 @@ public class HoldingParts {
             }
             hold.lift(who, words, clock.millis());
             session.flush();
-            new GateMemory(session).lifted(hold.target());
+            new GateMemoryRepository(session).lifted(hold.target());
             events.publish(session, new HoldChanged(hold.id(), true));
             return true;
         });
@@ -132,7 +132,7 @@ public class HoldingParts {
     /** The same after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartHold> inForce(int offset) {
-        return databases.of(user.required().organisation(), session -> new Holds(session).inForce(offset));
+        return databases.of(user.required().organisation(), session -> new PartHoldRepository(session).inForce(offset));
     }
 
     /** Every hold on this item or on its lot ("" = none), lifted or not. */
@@ -146,7 +146,7 @@ public class HoldingParts {
                         .setParameter("lot", lot)
                         .setParameter("ref", ref)
                         .setParameter("index", index)
-                        .setMaxResults(Holds.ROWS_MAX)
+                        .setMaxResults(PartHoldRepository.ROWS_MAX)
                         .list());
     }
 }

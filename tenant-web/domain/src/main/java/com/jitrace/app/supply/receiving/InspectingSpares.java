@@ -8,7 +8,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,14 +22,14 @@ import org.hibernate.Session;
 public class InspectingSpares {
     private final Databases databases;
     private final FactFinding facts;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Projector projector;
 
     @Inject
-    InspectingSpares(Databases databases, FactFinding facts, ReadModel model, Projector projector) {
+    InspectingSpares(Databases databases, FactFinding facts, ReadModelQueries readModelQueries, Projector projector) {
         this.databases = databases;
         this.facts = facts;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.projector = projector;
     }
 
@@ -53,7 +53,7 @@ public class InspectingSpares {
         if (part.standing().state() != PartState.UNSEEN) {
             return part.standing().state() == PartState.IN;
         }
-        return model.journey(session, part.item().ref(), part.item().index()).stream()
+        return readModelQueries.journey(session, part.item().ref(), part.item().index()).stream()
                 .anyMatch(step -> brand.isOwn(step.author())
                         && (step.act().equals("receive")
                                 || (!part.entered()

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record KnownUnit(String id, ScanFacts.Whereabouts where, List<KnownPart> parts, List<UnitFacts.Stretch> foreign) {
     /** Adds earlier decisions. Parts that have left an arriving unit show that a gate has just taken it in, opened it or sent it back. */
-    KnownUnit completed(GateMemory memory, long height) {
+    KnownUnit completed(GateMemoryRepository memory, long height) {
         List<KnownPart> now = memory.complete(parts, height);
         ScanFacts.Whereabouts moved = now.stream()
                 .map(part -> part.facts().where())

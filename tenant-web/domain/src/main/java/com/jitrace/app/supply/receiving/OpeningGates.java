@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.gate.GatePart;
-import com.jitrace.app.supply.gate.GateParts;
+import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -43,13 +43,13 @@ public class OpeningGates {
 
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    OpeningGates(UnitOfWork unitOfWork, SecurityLog log, ReadModel model) {
+    OpeningGates(UnitOfWork unitOfWork, SecurityLog log, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     @Allowed(Role.BRAND_ADMIN)
@@ -75,7 +75,7 @@ public class OpeningGates {
 
     private Opening open(Session session, SignedIn who, GateRequest wish) {
         if (wish.products().stream()
-                .anyMatch(product -> model.product(session, product).isEmpty())) {
+                .anyMatch(product -> readModelQueries.product(session, product).isEmpty())) {
             return new NotOpened("receiving.gate-part-unknown");
         }
         ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
@@ -107,7 +107,7 @@ public class OpeningGates {
                 .setMaxResults(ROWS_MAX)
                 .list()
                 .stream()
-                .map(gate -> new View(gate, new GateParts(session).of(gate.id())))
+                .map(gate -> new View(gate, new GatePartRepository(session).of(gate.id())))
                 .toList());
     }
 }

@@ -15,7 +15,7 @@ import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
-import com.jitrace.app.supply.gate.GateParts;
+import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.chain.block.Executed;
@@ -122,7 +122,7 @@ public class OverridingDecisions implements Decidable {
     /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
     private Optional<GateScan> judge(Session session, OwnParties self, KnownPart part) {
         String gate = session.find(GateScan.class, part.standing().scan()).gateId();
-        GateDecision decision = part.decision(new GateParts(session).expectation(gate));
+        GateDecision decision = part.decision(new GatePartRepository(session).expectation(gate));
         return DecisionLog.hold(session, gate)
                 .filter(open -> decision.isOverridable())
                 .map(open -> register.enter(
@@ -169,7 +169,7 @@ public class OverridingDecisions implements Decidable {
         PartItem item = scan.item().get();
         KnownPart part = finding.now(session, self, item.ref(), item.index()).orElseThrow();
         List<Reason> now =
-                part.decision(new GateParts(session).expectation(scan.gateId())).reasons();
+                part.decision(new GatePartRepository(session).expectation(scan.gateId())).reasons();
         if (part.standing().state() != PartState.ASIDE) {
             return Optional.of("receiving.override-old");
         }

@@ -12,7 +12,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -93,7 +93,7 @@ public class Quarantining {
                 .filter(part -> part.facts().where() == ScanFacts.Whereabouts.HERE)
                 .map(part -> part.becomes(PartState.ASIDE, List.of(Reason.PUT_ASIDE)))
                 .toList();
-        new OrderBooking(session).reopen(parts);
+        new OrderBookingRepository(session).reopen(parts);
         DecisionLog.Entry entry = new DecisionLog.Entry(
                 register.later(scan.seen(), ""),
                 scan.item().<GateArrival>map(item -> item).or(scan::unit),
@@ -109,7 +109,7 @@ public class Quarantining {
         return scan.item()
                 .map(item -> List.of(PartHold.Target.ofItems(item.ref(), item.index(), item.index())))
                 .or(() -> scan.unit()
-                        .map(unit -> new Units(session)
+                        .map(unit -> new UnitRepository(session)
                                 .contents(unit.id()).stream()
                                         .map(row -> PartHold.Target.ofItems(
                                                 row.ref(),

@@ -7,7 +7,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.HoldChanged;
-import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardWords;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -49,7 +49,7 @@ class RepeatedCodes {
             return;
         }
         String reason = StandardWords.CAME_TWICE.stored();
-        if (new Holds(session)
+        if (new PartHoldRepository(session)
                 .on("", item.ref(), item.index(), item.index()).stream()
                         .noneMatch(hold -> hold.reason().equals(reason))) {
             holding.holdFor(session, scan.id(), Pieces.of(item.ref(), item.index(), item.index()), reason)

@@ -20,7 +20,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.GateParts;
+import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.MakerQueries;
 import com.jitrace.app.supply.specification.Measured;
@@ -161,7 +161,7 @@ public class ScanningParts {
                 unitOfWork.inDatabaseOf(
                         organisation,
                         session -> DecisionLog.hold(session, waiting.gateId())
-                                .filter(gate -> new GateMemory(session)
+                                .filter(gate -> new GateMemoryRepository(session)
                                         .complete(seen.part(), seen.height())
                                         .getFirst()
                                         .isUndecided())
@@ -211,7 +211,7 @@ public class ScanningParts {
                 item.isEmpty() ? units.find(session, asked.self(), asked.scan().seen()) : Optional.empty();
         List<KnownPart> part = item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
                 .orElse(List.of());
-        Expectation expected = new GateParts(session).expectation(gate);
+        Expectation expected = new GatePartRepository(session).expectation(gate);
         ScanFacts otherwise = nothingKnown(reading, asked.scan().seen());
         boolean lacksRecord = part.isEmpty()
                 ? unit.isEmpty()
@@ -278,7 +278,7 @@ public class ScanningParts {
     }
 
     private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
-        GateMemory memory = new GateMemory(session);
+        GateMemoryRepository memory = new GateMemoryRepository(session);
         ScanRules rules = new ScanRules(
                 new GateSample(session, gate),
                 seen.expected(),

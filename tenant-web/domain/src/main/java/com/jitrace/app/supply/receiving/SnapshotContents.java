@@ -6,15 +6,15 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.GateParts;
+import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,18 +31,18 @@ import org.hibernate.Session;
 /** Collects what a snapshot says: the parts and units on their way to a gate, with the present decision about each. */
 @ApplicationScoped
 class SnapshotContents {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Catalogue catalogue;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final RevealingCodes revealing;
     private final FactFinding finding;
 
     @Inject
     SnapshotContents(
-            ReadModel model, Catalogue catalogue, UnitLabels labels, RevealingCodes revealing, FactFinding finding) {
-        this.model = model;
+            ReadModelQueries readModelQueries, Catalogue catalogue, UnitLabelRepository unitLabelRepository, RevealingCodes revealing, FactFinding finding) {
+        this.readModelQueries = readModelQueries;
         this.catalogue = catalogue;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.revealing = revealing;
         this.finding = finding;
     }
@@ -51,7 +51,7 @@ class SnapshotContents {
             Session session, OwnParties self, ReceivingGate gate, TakingSnapshots.Form form, long now, String salt) {
         session.setDefaultReadOnly(true);
         long height = finding.height(session);
-        Expectation expected = new GateParts(session).expectation(gate.id());
+        Expectation expected = new GatePartRepository(session).expectation(gate.id());
         Incoming incoming = incoming(
                 session,
                 self,
@@ -60,7 +60,7 @@ class SnapshotContents {
                         ? TakingSnapshots.COMPACT_ARRIVALS_MAX
                         : TakingSnapshots.ARRIVALS_MAX);
         List<KnownPart> parts =
-                new GateMemory(session).complete(finding.certified(session, self, incoming.runs()), height);
+                new GateMemoryRepository(session).complete(finding.certified(session, self, incoming.runs()), height);
         GateSample sample = new GateSample(session, gate);
         List<SnapshotBytes.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
@@ -109,7 +109,7 @@ class SnapshotContents {
                                     .flatMap(part -> part.ownReasons(expected).stream())
                                     .toList())
                             .and(sample.missing(inside) > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of());
-                    labels.sscc(sample.session(), unit)
+                    unitLabelRepository.sscc(sample.session(), unit)
                             .ifPresent(sscc -> units.add(new SnapshotBytes.Arrival(
                                     SnapshotBytes.codeHash(salt, asScanned(sscc)), "", decision)));
                 });
@@ -121,11 +121,11 @@ class SnapshotContents {
     /** What is on its way to the organisation; this gate's part numbers come first. */
     private Incoming incoming(Session session, OwnParties self, Expectation expected, int partsMax) {
         List<ItemRun> rows = new ArrayList<>(
-                model.held(session, List.of(self.brandParty()), ReadModel.Side.INCOMING, 0, partsMax + 1));
+                readModelQueries.held(session, List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
         Set<String> here = rows.stream()
                 .map(ItemRun::ref)
                 .distinct()
-                .filter(ref -> model.batch(session, ref)
+                .filter(ref -> readModelQueries.batch(session, ref)
                         .filter(batch -> expected.products().contains(batch.productId()))
                         .isPresent())
                 .collect(Collectors.toSet());

@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.decision.UnitFacts;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,20 +20,20 @@ import org.hibernate.Session;
 /** Collects what is known of a unit and its contents. The number of queries grows with the number of batches, not of parts. */
 @ApplicationScoped
 class UnitFinding {
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final FactFinding finding;
 
     @Inject
-    UnitFinding(UnitLabels labels, FactFinding finding) {
-        this.labels = labels;
+    UnitFinding(UnitLabelRepository unitLabelRepository, FactFinding finding) {
+        this.unitLabelRepository = unitLabelRepository;
         this.finding = finding;
     }
 
     /** The unit with this label or id. Units outside this organisation's view give the same empty answer as units that do not exist. */
     Optional<KnownUnit> find(Session session, OwnParties self, String seen) {
-        return labels.unit(session, ScannedText.label(seen))
-                .flatMap(id -> new Units(session).find(id))
-                .filter(unit -> UnitLabels.concerns(session, unit, self.parties()))
+        return unitLabelRepository.unit(session, ScannedText.label(seen))
+                .flatMap(id -> new UnitRepository(session).find(id))
+                .filter(unit -> UnitLabelRepository.concerns(session, unit, self.parties()))
                 .map(unit -> facts(session, self, unit));
     }
 
@@ -44,17 +44,17 @@ class UnitFinding {
 
     /** The SSCC of a unit, or its id when it has none. */
     String label(Session session, String id) {
-        return labels.sscc(session, id).orElse(id);
+        return unitLabelRepository.sscc(session, id).orElse(id);
     }
 
     /** The unit with this id as it stands now. */
     Optional<KnownUnit> now(Session session, OwnParties self, String id) {
         long height = finding.height(session);
-        return find(session, self, id).map(unit -> unit.completed(new GateMemory(session), height));
+        return find(session, self, id).map(unit -> unit.completed(new GateMemoryRepository(session), height));
     }
 
     private KnownUnit facts(Session session, OwnParties self, PackedUnit unit) {
-        Units units = new Units(session);
+        UnitRepository units = new UnitRepository(session);
         List<PackedUnit> around = units.around(unit.id());
         PackedUnit top = around.get(around.size() - 1);
         List<ItemRun> rows = units.contents(unit.id());

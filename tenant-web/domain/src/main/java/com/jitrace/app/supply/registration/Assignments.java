@@ -10,7 +10,7 @@ import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.Draw;
 import com.jitrace.app.supply.part.Mandates;
 import com.jitrace.app.supply.part.PartNumber;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.Tracing;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -44,7 +44,7 @@ class Assignments {
     }
 
     private Optional<Assignment> find(Session session, OrganisationId self, Party party, String product) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         boolean own = party.tenant().equals(self);
         Optional<PartNumber> number = parts.number(product).filter(found -> found.tracing() != Tracing.NONE);
         if (number.isEmpty() || !own && !mandates.covers(session, party.id(), product)) {

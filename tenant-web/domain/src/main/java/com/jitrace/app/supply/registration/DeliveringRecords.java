@@ -6,12 +6,12 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.part.StoredSeal;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ship;
@@ -120,7 +120,7 @@ public class DeliveringRecords implements PreSubmitDelivery {
                 ? ShippedContents.of(session, List.of(unit.unit()))
                 : new ShippedContents(List.of(), ((Goods.Loose) goods).items());
         List<WritingRecords.Span> spans = new ArrayList<>();
-        new Units(session)
+        new UnitRepository(session)
                 .directlyInAny(contents.units())
                 .forEach(row -> spans.add(new WritingRecords.Span(
                         row.ref(), row.run().first(), row.run().last())));
@@ -149,7 +149,7 @@ public class DeliveringRecords implements PreSubmitDelivery {
     }
 
     private static List<Copy> copies(Session session, List<String> commitments) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         return session.byMultipleIds(StoredRecord.class).multiLoad(commitments).stream()
                 .map(stored -> new Copy(
                         stored.copy(),

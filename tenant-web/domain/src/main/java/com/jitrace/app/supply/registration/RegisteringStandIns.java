@@ -6,7 +6,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.chain.entry.Ranges;
@@ -56,7 +56,7 @@ public class RegisteringStandIns {
                                 .isPresent();
             });
         }
-        return unitOfWork.inOwnDatabase(session -> new Parts(session).submissions(batch.ref()));
+        return unitOfWork.inOwnDatabase(session -> new PartRepository(session).submissions(batch.ref()));
     }
 
     /** Equal neighbours share a record. It has only the values for which the customer's specification asks. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ final class RepeatedSerials {
     static List<Sentence> notes(Session session, String product, List<CheckingFile.Good> rows) {
         List<CheckingFile.Good> numbered =
                 rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
-        Set<String> used = new Parts(session)
+        Set<String> used = new PartRepository(session)
                 .usedSerials(
                         product,
                         numbered.stream().map(row -> row.record().serial()).toList());

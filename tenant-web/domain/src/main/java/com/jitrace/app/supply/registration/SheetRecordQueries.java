@@ -5,10 +5,10 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.MakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
@@ -24,13 +24,13 @@ import org.hibernate.Session;
 @Dependent
 class SheetRecordQueries {
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final AdoptingLabels adopting;
 
     @Inject
-    SheetRecordQueries(Session session, ReadModel model, AdoptingLabels adopting) {
+    SheetRecordQueries(Session session, ReadModelQueries readModelQueries, AdoptingLabels adopting) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.adopting = adopting;
     }
 
@@ -61,13 +61,13 @@ class SheetRecordQueries {
     }
 
     PartRecord read(StoredRecord stored) {
-        return new Parts(session).read(stored).record();
+        return new PartRepository(session).read(stored).record();
     }
 
     /** Those of a record's parts that are on their way back to their maker. */
     List<BatchItems> sentBack(StoredRecord stored) {
         return Run.within(
-                        model.runs(session, stored.ref(), stored.first(), stored.last()), stored.first(), stored.last())
+                        readModelQueries.runs(session, stored.ref(), stored.first(), stored.last()), stored.first(), stored.last())
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.RELEASED)
                         && run.state().addressee().equals(stored.authorParty()))

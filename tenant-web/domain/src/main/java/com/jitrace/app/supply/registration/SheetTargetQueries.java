@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.Mandates;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class SheetTargetQueries {
 
     /** Empty unless the supplier has a grant of codes and is authorised to make the part number. */
     Optional<SheetTarget> find(String party, String product) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         return allotments
                 .find(session, Sql.ascii(party), Sql.ascii(product))
                 .filter(allotment -> mandates.covers(session, party, product))

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.part.EnteredBy;
 import com.jitrace.app.supply.part.MakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.sync.outbox.OutboxRow;
@@ -142,7 +142,7 @@ class WritingRecords {
 
     /** @param row of the outbox; if the chain refuses it, the records do not count */
     void keep(Session session, List<Draft> drafts, long row) {
-        Parts parts = new Parts(session);
+        PartRepository parts = new PartRepository(session);
         drafts.stream()
                 .map(one -> one.record().certificate())
                 .filter(hash -> !hash.isEmpty())

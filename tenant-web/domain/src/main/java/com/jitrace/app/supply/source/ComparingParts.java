@@ -9,7 +9,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.receiving.GateScan;
@@ -69,7 +69,7 @@ public class ComparingParts {
                     .orElse("");
             List<StoredRecord> records = unitOfWork.readDatabaseOf(
                     self,
-                    session -> new Parts(session)
+                    session -> new PartRepository(session)
                             .records(item.ref(), item.index()).stream()
                                     .filter(stored -> !ReadingRecords.refused(session, stored))
                                     .toList());
@@ -82,7 +82,7 @@ public class ComparingParts {
                             stored.serial(),
                             stored.lot(),
                             values(unitOfWork
-                                    .readDatabaseOf(self, session -> new Parts(session).read(stored))
+                                    .readDatabaseOf(self, session -> new PartRepository(session).read(stored))
                                     .record()
                                     .measured()),
                             files))

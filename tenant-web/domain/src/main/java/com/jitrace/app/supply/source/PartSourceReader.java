@@ -16,7 +16,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.part.EnteredBy;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
@@ -80,7 +80,7 @@ public class PartSourceReader {
         }
         List<StoredRecord> records = unitOfWork.readDatabaseOf(
                 manufacturer,
-                session -> new Parts(session)
+                session -> new PartRepository(session)
                         .records(ref, items.first(), items.last()).stream()
                                 .filter(record -> !ReadingRecords.refused(session, record))
                                 .toList());

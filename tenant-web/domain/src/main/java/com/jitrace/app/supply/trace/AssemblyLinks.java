@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class AssemblyLinks {
     private final Databases databases;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     @Inject
-    AssemblyLinks(Databases databases, BatchOwners batchOwners) {
+    AssemblyLinks(Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.databases = databases;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
     }
 
     /** What is or was built into these items. */
@@ -46,7 +46,7 @@ public class AssemblyLinks {
                 found.add(new Walk.Counted(
                         event.lot(),
                         event.flow().qty(),
-                        new MaterialUnits(genealogy.session()).ofLot(event.lot()),
+                        new MaterialRepository(genealogy.session()).ofLot(event.lot()),
                         in));
             }
             return found;
@@ -63,16 +63,16 @@ public class AssemblyLinks {
     }
 
     private List<List<Walk.Found>> each(
-            List<Origin.Stretch> level, BiFunction<Genealogy, Origin.Stretch, List<Walk.Found>> question) {
+            List<Origin.Stretch> level, BiFunction<PartQueries, Origin.Stretch, List<Walk.Found>> question) {
         Map<Optional<OrganisationId>, List<Integer>> byBrand = new LinkedHashMap<>();
         for (int i = 0; i < level.size(); i++) {
-            byBrand.computeIfAbsent(batchOwners.owner(level.get(i).ref()), brand -> new ArrayList<>())
+            byBrand.computeIfAbsent(batchOwnerRepository.owner(level.get(i).ref()), brand -> new ArrayList<>())
                     .add(i);
         }
         List<List<Walk.Found>> found = new ArrayList<>(
                 Stream.<List<Walk.Found>>generate(List::of).limit(level.size()).toList());
         byBrand.forEach((brand, places) -> brand.ifPresent(owner -> databases.of(owner, session -> {
-            Genealogy genealogy = new Genealogy(session);
+            PartQueries genealogy = new PartQueries(session);
             places.forEach(place -> found.set(place, question.apply(genealogy, level.get(place))));
             return true;
         })));

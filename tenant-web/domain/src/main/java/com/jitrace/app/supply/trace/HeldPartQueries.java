@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.supply.hold.Holds;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
@@ -22,38 +22,38 @@ class HeldPartQueries {
             Set.of("", ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED);
 
     private final Session session;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    HeldPartQueries(Session session, ReadModel model) {
+    HeldPartQueries(Session session, ReadModelQueries readModelQueries) {
         this.session = session;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     Pieces held() {
         return Pieces.of(
-                new Holds(session).allInForce().stream().flatMap(this::items).toList());
+                new PartHoldRepository(session).allInForce().stream().flatMap(this::items).toList());
     }
 
     private Stream<Pieces.Stretch> items(PartHold.Target hold) {
         if (hold.scope().equals(PartHold.LOT)) {
-            return new Genealogy(session)
+            return new PartQueries(session)
                     .itemsOf(hold.target()).stream()
                             .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
         }
-        return Run.within(model.runs(session, hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
+        return Run.within(readModelQueries.runs(session, hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
                 .stream()
                 .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
                 .map(run -> new Pieces.Stretch(hold.target(), run.span()));
     }
 
     ItemState state(ItemName item) {
-        return model.state(session, item.batch(), item.index());
+        return readModelQueries.state(session, item.batch(), item.index());
     }
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
     String around(ItemName item) {
-        return new Genealogy(session)
+        return new PartQueries(session)
                 .usesOf(item.batch(), new Run.Span(item.index(), item.index()), Trace.NODES_MAX).stream()
                         .filter(PartUse::inside)
                         .map(use -> use.parentRef() + "/" + use.parentIndex())

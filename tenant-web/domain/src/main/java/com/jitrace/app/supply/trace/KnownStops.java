@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,19 +28,19 @@ final class KnownStops {
     /** What this organisation knows of one stop: its state, its maker ("" = unknown), the number of records about it, and their lot. */
     record Told(ItemState state, String maker, int records, String lot) {}
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     /** By batch and index, for example {@code 7F3KQ/12}. */
     private final Map<String, Told> told = new HashMap<>();
 
-    private KnownStops(ReadModel model, Session session) {
-        this.model = model;
+    private KnownStops(ReadModelQueries readModelQueries, Session session) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
     }
 
     /** The visible stops; those that this organisation may not see are left out. */
-    static Map<Origin.Stretch, Told> read(ReadModel model, Session session, Collection<Origin.Stretch> stops) {
-        KnownStops known = new KnownStops(model, session);
+    static Map<Origin.Stretch, Told> read(ReadModelQueries readModelQueries, Session session, Collection<Origin.Stretch> stops) {
+        KnownStops known = new KnownStops(readModelQueries, session);
         Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
         stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
                 .add(stop.span().first()));
@@ -75,9 +75,9 @@ final class KnownStops {
     /** @param indexes ascending */
     private void read(String ref, List<Integer> indexes) {
         Run.Span span = new Run.Span(indexes.get(0), indexes.get(indexes.size() - 1));
-        List<Run> runs = model.runs(session, ref, span.first(), span.last());
-        List<ItemEvent> makings = model.makings(session, ref, span);
-        List<StoredRecord> records = new Parts(session).records(ref, span.first(), span.last());
+        List<Run> runs = readModelQueries.runs(session, ref, span.first(), span.last());
+        List<ItemEvent> makings = readModelQueries.makings(session, ref, span);
+        List<StoredRecord> records = new PartRepository(session).records(ref, span.first(), span.last());
         for (int index : indexes) {
             runs.stream()
                     .filter(run -> run.first() <= index && index <= run.last())
@@ -99,11 +99,11 @@ final class KnownStops {
     }
 
     private int count(String ref, List<StoredRecord> records, int index) {
-        return records.size() < Parts.ROWS_MAX
+        return records.size() < PartRepository.ROWS_MAX
                 ? (int) records.stream()
                         .filter(record -> record.first() <= index && index <= record.last())
                         .count()
-                : new Parts(session).records(ref, index).size();
+                : new PartRepository(session).records(ref, index).size();
     }
 
     private static String lot(List<StoredRecord> records, int index) {

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.table.CsvLine;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,7 +38,7 @@ public class ListingAffectedItems {
 
     private final UnitOfWork unitOfWork;
     private final WhereUsed whereUsed;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final NamingParties parties;
@@ -47,13 +47,13 @@ public class ListingAffectedItems {
     ListingAffectedItems(
             UnitOfWork unitOfWork,
             WhereUsed whereUsed,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             CodeLookup codeLookup,
             Catalogue catalogue,
             NamingParties parties) {
         this.unitOfWork = unitOfWork;
         this.whereUsed = whereUsed;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
         this.parties = parties;
@@ -105,7 +105,7 @@ public class ListingAffectedItems {
 
     private List<Run> visibleRuns(String ref, int first, int last) {
         return unitOfWork
-                .inOwnDatabase(session -> Run.within(model.runs(session, ref, first, last), first, last))
+                .inOwnDatabase(session -> Run.within(readModelQueries.runs(session, ref, first, last), first, last))
                 .stream()
                 .filter(run -> !run.state().status().isEmpty())
                 .toList();

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public class NamingProducts {
     /** The name of a batch's product; empty when this organisation may not see any of its items. */
     public Optional<String> find(String ref) {
         OrganisationId self = user.required().organisation();
-        boolean told = databases.of(self, session -> new RunRows(session).knowsItemsOf(ref));
+        boolean told = databases.of(self, session -> new RunRepository(session).knowsItemsOf(ref));
         return told
                 ? codeLookup
                         .findBatch(ref)

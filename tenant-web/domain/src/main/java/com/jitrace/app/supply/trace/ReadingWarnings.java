@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.Genealogy;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,13 +26,13 @@ public class ReadingWarnings {
     public record Warning(long recalled, long held, long used) {}
 
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
 
     @Inject
-    ReadingWarnings(Databases databases, ReadModel model, CurrentUser user) {
+    ReadingWarnings(Databases databases, ReadModelQueries readModelQueries, CurrentUser user) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.user = user;
     }
 
@@ -40,7 +40,7 @@ public class ReadingWarnings {
     public Map<Integer, Warning> of(Trace trace) {
         return databases.of(user.required().organisation(), session -> {
             session.setDefaultReadOnly(true);
-            BlockedParts blocked = new BlockedParts(session, model);
+            BlockedParts blocked = new BlockedParts(session, readModelQueries);
             Map<Integer, Warning> warnings = new HashMap<>();
             Map<String, BitSet> used = usedByBatch(session, trace);
             for (Node node : trace.nodes()) {
@@ -71,7 +71,7 @@ public class ReadingWarnings {
             }
         }
         Map<String, BitSet> used = new HashMap<>();
-        hulls.forEach((ref, hull) -> used.put(ref, new Genealogy(session).used(ref, hull)));
+        hulls.forEach((ref, hull) -> used.put(ref, new PartQueries(session).used(ref, hull)));
         return used;
     }
 
@@ -79,10 +79,10 @@ public class ReadingWarnings {
         String ref = stop.items().ref();
         Run.Span span = stop.items().span();
         String product =
-                model.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
         List<Run> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
                 ? List.of(new Run(span.first(), span.last(), stop.state()))
-                : Run.within(model.runs(session, ref, span.first(), span.last()), span.first(), span.last());
+                : Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last());
         return new Warning(
                 runs.stream()
                         .mapToLong(run -> blocked.recalled(product, ref, run).cardinality())

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ public record Standings(List<Standing> all) {
         Map<Standing, Long> counted = new LinkedHashMap<>();
         long told = 0;
         for (Map.Entry<ItemState, Long> group :
-                new RunRows(session).countByState(items.ref(), items.span()).entrySet()) {
+                new RunRepository(session).countByState(items.ref(), items.span()).entrySet()) {
             ItemState state = group.getKey();
             long count = group.getValue();
             counted.merge(

@@ -3,15 +3,15 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -25,25 +25,25 @@ import org.hibernate.Session;
 @ApplicationScoped
 class TraceReader {
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Catalogue catalogue;
     private final CodeLookup codeLookup;
-    private final Lots lots;
+    private final LotRepository lotRepository;
 
     @Inject
-    TraceReader(Databases databases, ReadModel model, Catalogue catalogue, CodeLookup codeLookup, Lots lots) {
+    TraceReader(Databases databases, ReadModelQueries readModelQueries, Catalogue catalogue, CodeLookup codeLookup, LotRepository lotRepository) {
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.catalogue = catalogue;
         this.codeLookup = codeLookup;
-        this.lots = lots;
+        this.lotRepository = lotRepository;
     }
 
     /** The journey of the first of these items. */
     List<ItemEvent> journey(OrganisationId self, Origin.Stretch items) {
         return databases.of(
                 self,
-                session -> model.journey(session, items.ref(), items.span().first()));
+                session -> readModelQueries.journey(session, items.ref(), items.span().first()));
     }
 
     /** The items whose codes this brand issued. */
@@ -51,14 +51,14 @@ class TraceReader {
         return databases.of(
                 brand,
                 session -> items.stream()
-                        .filter(some -> model.batch(session, some.ref()).isPresent())
+                        .filter(some -> readModelQueries.batch(session, some.ref()).isPresent())
                         .toList());
     }
 
     Trace trace(OrganisationId self, Origin origin, Walk.Neighbours neighbours) {
         Walk walk = Walk.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<Origin.Stretch, KnownStops.Told> told =
-                databases.of(self, session -> KnownStops.read(model, session, stops(walk)));
+                databases.of(self, session -> KnownStops.read(readModelQueries, session, stops(walk)));
         Map<String, String> names =
                 names(told.keySet().stream().map(Origin.Stretch::ref).distinct().toList());
         return databases.of(self, session -> {
@@ -134,7 +134,7 @@ class TraceReader {
     }
 
     private Node.Content pieces(Session session, Walk.Counted counted) {
-        Genealogy genealogy = new Genealogy(session);
+        PartQueries genealogy = new PartQueries(session);
         Optional<CertifiedLot> lot = genealogy.lot(counted.lot());
         if (lot.isEmpty() && genealogy.flowsOf(counted.lot(), 1).isEmpty()) {
             return new Node.Sealed(counted.unit().whole(counted.pieces()));
@@ -150,6 +150,6 @@ class TraceReader {
     }
 
     private String label(Session session, String lot) {
-        return lots.label(session, lot).orElse(lot);
+        return lotRepository.label(session, lot).orElse(lot);
     }
 }

@@ -3,18 +3,18 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.link.SupplyRows;
-import com.jitrace.app.supply.part.Parts;
+import com.jitrace.app.supply.link.SupplyShipmentRepository;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,15 +37,15 @@ class TraceStartResolver {
 
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
-    private final Lots lots;
+    private final ReadModelQueries readModelQueries;
+    private final LotRepository lotRepository;
 
     @Inject
-    TraceStartResolver(Databases databases, CodeLookup codeLookup, ReadModel model, Lots lots) {
+    TraceStartResolver(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, LotRepository lotRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.model = model;
-        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.lotRepository = lotRepository;
     }
 
     /**
@@ -91,7 +91,7 @@ class TraceStartResolver {
     }
 
     private Optional<Origin> item(Session session, String ref, int index) {
-        ItemState state = model.state(session, ref, index);
+        ItemState state = readModelQueries.state(session, ref, index);
         return state.status().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Origin(
@@ -102,7 +102,7 @@ class TraceStartResolver {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        return model.batch(session, text).map(batch -> new Origin(text, "", List.of(whole(batch))));
+        return readModelQueries.batch(session, text).map(batch -> new Origin(text, "", List.of(whole(batch))));
     }
 
     private static Origin.Stretch whole(CertifiedBatch batch) {
@@ -112,8 +112,8 @@ class TraceStartResolver {
     private Optional<Origin> lot(Session session, String text) {
         List<String> ids = LOT.matcher(text).matches()
                 ? List.of(text)
-                : lots.labelled(session, text).stream().map(ProductionLot::id).toList();
-        Genealogy genealogy = new Genealogy(session);
+                : lotRepository.labelled(session, text).stream().map(ProductionLot::id).toList();
+        PartQueries genealogy = new PartQueries(session);
         List<Origin.Stretch> items = new ArrayList<>();
         List<String> used = new ArrayList<>();
         boolean counted = false;
@@ -137,9 +137,9 @@ class TraceStartResolver {
     }
 
     private Optional<Origin> recorded(Session session, String text) {
-        List<StoredRecord> all = new Parts(session).numbered(text);
+        List<StoredRecord> all = new PartRepository(session).numbered(text);
         // a distributor knows the maker's lot only from the records of stand-ins
-        List<StoredRecord> records = Optional.of(new SupplyRows(session).withoutStandIns(all))
+        List<StoredRecord> records = Optional.of(new SupplyShipmentRepository(session).withoutStandIns(all))
                 .filter(own -> !own.isEmpty())
                 .orElse(all);
         long lots = records.stream()
@@ -158,7 +158,7 @@ class TraceStartResolver {
         List<Origin.Stretch> items = new ArrayList<>();
         for (Origin.Stretch some : named) {
             Run.Span span = some.span();
-            Run.within(model.runs(session, some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
+            Run.within(readModelQueries.runs(session, some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
                     .filter(run -> !run.state().status().isEmpty())
                     .forEach(run -> join(items, new Origin.Stretch(some.ref(), run.span())));
         }

@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.lot.MaterialUnits;
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -85,14 +85,14 @@ public class WhereUsed {
     record Found(Items items, boolean cut) {}
 
     private final Databases databases;
-    private final BatchOwners batchOwners;
-    private final ReadModel model;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    WhereUsed(Databases databases, BatchOwners batchOwners, ReadModel model) {
+    WhereUsed(Databases databases, BatchOwnerRepository batchOwnerRepository, ReadModelQueries readModelQueries) {
         this.databases = databases;
-        this.batchOwners = batchOwners;
-        this.model = model;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The items that now contain something of the origin, at any depth. */
@@ -150,11 +150,11 @@ public class WhereUsed {
         Items sold = new Items();
         all.byRef.forEach((ref, bits) -> databases.of(brand, session -> {
             Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);
-            new Genealogy(session)
+            new PartQueries(session)
                     .fittings(ref, span)
                     .forEach(
                             fitted -> itemsOf.apply(fitted.party()).addAmong(ref, bits, fitted.first(), fitted.last()));
-            model.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
+            readModelQueries.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
                 if (status.equals(ItemState.SOLD)) {
                     sold.addAmong(ref, bits, first, last);
                 } else if (status.equals(ItemState.RELEASED)) {
@@ -176,7 +176,7 @@ public class WhereUsed {
     private List<String> holders(OrganisationId self, String lot) {
         return databases.of(
                 self,
-                session -> new Genealogy(session)
+                session -> new PartQueries(session)
                         .stockOf(lot, STOCK_ROWS_MAX).stream()
                                 .map(CountedStock::holder)
                                 .filter(holder -> holder.contains("/"))
@@ -186,10 +186,10 @@ public class WhereUsed {
     /** The items that directly contain these now. */
     private Items above(Items level) {
         Items above = new Items();
-        level.byRef.forEach((ref, bits) -> batchOwners
+        level.byRef.forEach((ref, bits) -> batchOwnerRepository
                 .owner(ref)
                 .ifPresent(owner -> databases.of(owner, session -> {
-                    new Genealogy(session).insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
+                    new PartQueries(session).insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
                         int hit = bits.nextSetBit(first);
                         if (hit >= 0 && hit <= last) {
                             above.add(parentRef, parentIndex, parentIndex);
@@ -211,7 +211,7 @@ public class WhereUsed {
             long[] told = {0};
             found.items().byRef.forEach((ref, bits) -> {
                 int end = bits.length() - 1;
-                model.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
+                readModelQueries.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
                     int hit = bits.nextSetBit(first);
                     if (hit < 0 || hit > last || status.isEmpty()) {
                         return;
@@ -238,7 +238,7 @@ public class WhereUsed {
                     items - told[0],
                     stock(session, origin.lot()),
                     found.cut(),
-                    origin.lot().isEmpty() ? MaterialUnit.PIECE : new MaterialUnits(session).ofLot(origin.lot()),
+                    origin.lot().isEmpty() ? MaterialUnit.PIECE : new MaterialRepository(session).ofLot(origin.lot()),
                     byBatch);
         });
     }
@@ -246,7 +246,7 @@ public class WhereUsed {
     private static Map<String, Long> stock(Session session, String lot) {
         Map<String, Long> stock = new TreeMap<>();
         if (!lot.isEmpty()) {
-            new Genealogy(session)
+            new PartQueries(session)
                     .stockOf(lot, STOCK_ROWS_MAX).stream()
                             .filter(some -> !some.holder().contains("/"))
                             .forEach(some -> stock.merge(some.holder(), some.qty(), Long::sum));

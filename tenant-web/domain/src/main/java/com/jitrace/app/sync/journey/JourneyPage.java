@@ -1,10 +1,10 @@
 package com.jitrace.app.sync.journey;
 
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
 import java.util.List;
@@ -29,7 +29,7 @@ record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<Ite
     private static final int BYTES_PER_STEP = 2_500;
 
     /** If it has too many steps, all its items are apart. */
-    static JourneyPage read(EventRows rows, String ref, int number) {
+    static JourneyPage read(ItemEventRepository rows, String ref, int number) {
         Run.Span items = new Run.Span(number * ITEMS, (number + 1) * ITEMS - 1);
         List<ItemEvent> shared = rows.longSteps(ref, items, SHARED_STEPS_MAX);
         List<Run.Span> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);
@@ -54,7 +54,7 @@ record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<Ite
                 .filter(step -> step.first() <= index && index <= step.last() && step.height() <= cursor.height())
                 .toList();
         return Optional.ofNullable(states.get(ids(steps)))
-                .map(state -> new KnownJourneys.ItemAtCursor(new ReadModel.StateAtCursor(state, cursor), steps));
+                .map(state -> new KnownJourneys.ItemAtCursor(new ReadModelQueries.StateAtCursor(state, cursor), steps));
     }
 
     /** A brand sees each step of its items, so equal steps lead to equal states. */

@@ -5,9 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,7 +32,7 @@ public class KnownJourneys {
     private static final Duration AGE_MAX = Duration.ofMinutes(15);
 
     /** @param steps up to the cursor, oldest first */
-    public record ItemAtCursor(ReadModel.StateAtCursor current, List<ItemEvent> steps) {}
+    public record ItemAtCursor(ReadModelQueries.StateAtCursor current, List<ItemEvent> steps) {}
 
     /** The block and the step up to which a brand's pages are right. Pages are read and changed under its lock. */
     private static final class Position {
@@ -54,12 +54,12 @@ public class KnownJourneys {
             .expireAfterAccess(AGE_MAX)
             .executor(Runnable::run)
             .build();
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
 
     @Inject
-    KnownJourneys(ReadModel model, QueryCache cache) {
-        this.model = model;
+    KnownJourneys(ReadModelQueries readModelQueries, QueryCache cache) {
+        this.readModelQueries = readModelQueries;
         this.cache = cache;
     }
 
@@ -92,7 +92,7 @@ public class KnownJourneys {
         }
         try {
             ItemAtCursor item = read(session, key.ref(), index);
-            EventRows rows = new EventRows(session);
+            ItemEventRepository rows = new ItemEventRepository(session);
             if (!follow(rows, position, item.current().cursor().height())) {
                 Position anew = new Position();
                 positions.put(brand, anew);
@@ -109,23 +109,23 @@ public class KnownJourneys {
     }
 
     private ItemAtCursor read(Session session, String ref, int index) {
-        ReadModel.StateAtCursor current = model.stateAtCursor(session, ref, index);
+        ReadModelQueries.StateAtCursor current = readModelQueries.stateAtCursor(session, ref, index);
         return new ItemAtCursor(
                 current,
-                model.journey(session, ref, index).stream()
+                readModelQueries.journey(session, ref, index).stream()
                         .filter(step -> step.height() <= current.cursor().height())
                         .toList());
     }
 
     /** False if the pages cannot be brought to this height. */
-    private boolean follow(EventRows rows, Position position, long height) {
+    private boolean follow(ItemEventRepository rows, Position position, long height) {
         if (height <= position.height) {
             return height == position.height;
         }
         if (position.height < 0) {
             position.leaf = rows.lastLeaf();
         } else {
-            List<EventRows.MovedItems> moved = rows.movedAfter(position.leaf, FOLLOWED_STEPS_MAX);
+            List<ItemEventRepository.MovedItems> moved = rows.movedAfter(position.leaf, FOLLOWED_STEPS_MAX);
             if (moved.size() == FOLLOWED_STEPS_MAX) {
                 return false;
             }
@@ -135,7 +135,7 @@ public class KnownJourneys {
         return true;
     }
 
-    private void forget(Position position, EventRows.MovedItems items) {
+    private void forget(Position position, ItemEventRepository.MovedItems items) {
         for (int number = items.firstIndex() / JourneyPage.ITEMS;
                 number <= items.lastIndex() / JourneyPage.ITEMS;
                 number++) {

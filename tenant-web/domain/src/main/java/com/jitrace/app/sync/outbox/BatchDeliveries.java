@@ -65,18 +65,18 @@ class BatchDeliveries {
         return outboxes.computeIfAbsent(from, first -> new ParkedBatches());
     }
 
-    Parcels parcels(OrganisationId from, List<OpenRows.Head> open) {
+    Parcels parcels(OrganisationId from, List<OutboxRepository.Head> open) {
         return new Parcels(databases, clock, from, open);
     }
 
     /** Repeatable. Call it for the batches of an outbox in their order. */
-    Readiness deliver(OrganisationId from, OpenRows.Head head, Parcels parcels) {
+    Readiness deliver(OrganisationId from, OutboxRepository.Head head, Parcels parcels) {
         return parcels.take(head)
                 .map(parcel -> deliverOrPark(from, head, parcel))
                 .orElseGet(Blocked::new);
     }
 
-    private Readiness deliverOrPark(OrganisationId from, OpenRows.Head head, Parcel parcel) {
+    private Readiness deliverOrPark(OrganisationId from, OutboxRepository.Head head, Parcel parcel) {
         ParkedBatches parked = parkedOf(from);
         Supplier<Footprint> footprint =
                 () -> databases.read(from, session -> Footprint.of(session, parcel.statements()));

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.BatchItems;
@@ -121,7 +121,7 @@ final class Footprint {
                         indices.nextSetBit(0))
                 .texts(session)));
         for (String unit : List.copyOf(unitsAndStocks)) {
-            new Units(session).around(unit).forEach(outer -> unitsAndStocks.add(outer.id()));
+            new UnitRepository(session).around(unit).forEach(outer -> unitsAndStocks.add(outer.id()));
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Decisions that wait for a brand's own key. They are not among the {@link OpenRows}, so they delay no other. Works in the caller's transaction. */
+/** Decisions that wait for a brand's own key. They are not among the {@link OutboxRepository}, so they delay no other. Works in the caller's transaction. */
 @ApplicationScoped
 public class HeldDecisions {
     /** The reason of a refusal that comes from the brand, not from the chain. */
@@ -42,7 +42,7 @@ public class HeldDecisions {
     }
 
     /** Holds those that the chain would refuse without a countersignature, and returns the others. */
-    List<OpenRows.Decision> holdWhereNeeded(Session session, List<OpenRows.Decision> decisions) {
+    List<OutboxRepository.Decision> holdWhereNeeded(Session session, List<OutboxRepository.Decision> decisions) {
         if (decisions.stream().noneMatch(HeldDecisions::lacksCountersignature)
                 || new CertifiedOwnKey(session).at(clock.millis()).pub().isEmpty()) {
             return decisions;
@@ -53,7 +53,7 @@ public class HeldDecisions {
                 .toList();
     }
 
-    private static boolean lacksCountersignature(OpenRows.Decision decision) {
+    private static boolean lacksCountersignature(OutboxRepository.Decision decision) {
         return decision.statements().stream()
                         .anyMatch(one ->
                                 Countersign.neededFrom(decision.partyId(), one).isPresent())
@@ -61,7 +61,7 @@ public class HeldDecisions {
     }
 
     /** Holds a locked decision, without the signatures that it had. */
-    void hold(Session session, OpenRows.Decision decision) {
+    void hold(Session session, OutboxRepository.Decision decision) {
         long now = clock.millis();
         List<Statement> unsigned = decision.statements().stream()
                 .filter(one -> !(one instanceof Countersign))
@@ -129,7 +129,7 @@ public class HeldDecisions {
         long now = clock.millis();
         Sql.of(
                         "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE ?",
-                        OpenRows.NO_SINGLE_ITEM,
+                        OutboxRepository.NO_SINGLE_ITEM,
                         now,
                         now,
                         condition)
@@ -163,7 +163,7 @@ public class HeldDecisions {
         long id = outbox.add(session, by.organisation(), change.brand(), change.type(), by, List.of(change));
         holdWhereNeeded(
                 session,
-                List.of(new OpenRows.Decision(
+                List.of(new OutboxRepository.Decision(
                         id, change.brand(), List.of(change), 0, false, change.type(), by.accountId())));
         return Optional.of(id);
     }

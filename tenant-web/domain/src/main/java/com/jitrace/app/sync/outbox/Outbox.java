@@ -41,12 +41,12 @@ public class Outbox {
     private static final int PARSED_CHARACTERS_MAX = 1 << 20;
 
     /** Each request of a busy organisation meets the same pending decisions. */
-    private final LoadingCache<OpenRows.Unparsed, OnTheWay> parsed = Caffeine.newBuilder()
+    private final LoadingCache<OutboxRepository.Unparsed, OnTheWay> parsed = Caffeine.newBuilder()
             .maximumWeight(PARSED_CHARACTERS_MAX)
-            .weigher((OpenRows.Unparsed row, OnTheWay decision) ->
+            .weigher((OutboxRepository.Unparsed row, OnTheWay decision) ->
                     row.statements().length())
             .executor(Runnable::run)
-            .build(OpenRows.Unparsed::parse);
+            .build(OutboxRepository.Unparsed::parse);
 
     private final Databases databases;
     private final Clock clock;
@@ -210,7 +210,7 @@ public class Outbox {
      * The decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these items.
      */
     public List<OnTheWay> onTheirWay(Session session, List<BatchItems> items, int rowsMax) {
-        return new OpenRows(session)
+        return new OutboxRepository(session)
                 .decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX)).stream()
                         .map(parsed::get)
                         .toList();
@@ -218,14 +218,14 @@ public class Outbox {
 
     /** All of these decisions, if they are fewer than the limit. */
     public Optional<List<OnTheWay>> allOnTheirWay(Session session, List<BatchItems> items, int limit) {
-        return Optional.of(new OpenRows(session).decisions(items, limit))
+        return Optional.of(new OutboxRepository(session).decisions(items, limit))
                 .filter(rows -> rows.size() < limit)
                 .map(rows -> rows.stream().map(parsed::get).toList());
     }
 
     /** The statements of all of a party's decisions that are not certified yet, oldest first. Sales can be many. */
     public List<Statement> openOf(Session session, String partyId, boolean withSales) {
-        return new OpenRows(session)
+        return new OutboxRepository(session)
                 .ofParty(partyId, withSales).stream()
                         .flatMap(row -> parsed.get(row).statements().stream())
                         .toList();
@@ -244,12 +244,12 @@ public class Outbox {
 
     /** Whether any decision is not certified yet; those of another web node count after the {@link QueryCache}'s delay. */
     public boolean hasOpenRows(Session session) {
-        return cache.get(session, ANY_OPEN, List.of(), new OpenRows(session)::any);
+        return cache.get(session, ANY_OPEN, List.of(), new OutboxRepository(session)::any);
     }
 
     /** Marks the decisions final whose batches are in a certified block. */
     public void markFinal(Session session, List<String> batchIds, long height) {
-        new OpenRows(session).madeFinal(batchIds, height, clock.millis());
+        new OutboxRepository(session).madeFinal(batchIds, height, clock.millis());
     }
 
     record Change(OrganisationId organisation, WaitLimits limits) {}

@@ -17,7 +17,7 @@ import java.util.List;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
-/** Statements of one decision with their state: waiting → submitted → final, or refused with a reason. {@link OpenRows} changes it. */
+/** Statements of one decision with their state: waiting → submitted → final, or refused with a reason. {@link OutboxRepository} changes it. */
 @Entity
 @Table(name = "outbox")
 public class OutboxRow {
@@ -76,7 +76,7 @@ public class OutboxRow {
     private void noteSale(List<BatchItems> items) {
         List<String> batches = items.stream().map(BatchItems::batch).distinct().toList();
         if (!batches.isEmpty()) {
-            soldRef = batches.size() == 1 ? batches.getFirst() : OpenRows.SEVERAL_BATCHES;
+            soldRef = batches.size() == 1 ? batches.getFirst() : OutboxRepository.SEVERAL_BATCHES;
             soldFirst = items.stream()
                     .mapToInt(some -> some.ranges().ranges().getFirst().first())
                     .min()
@@ -100,7 +100,7 @@ public class OutboxRow {
     }
 
     private List<Object> columns() {
-        int openItem = !soldRef.isEmpty() && soldFirst == soldLast ? soldFirst : OpenRows.NO_SINGLE_ITEM;
+        int openItem = !soldRef.isEmpty() && soldFirst == soldLast ? soldFirst : OutboxRepository.NO_SINGLE_ITEM;
         return List.of(
                 partyId,
                 subject,

@@ -51,8 +51,8 @@ public class OutboxSender {
      */
     public boolean round(OrganisationId organisation) {
         Map<Long, Long> parked = deliveries.retryParked(organisation);
-        List<OpenRows.Head> open =
-                databases.read(organisation, session -> new OpenRows(session).heads(parked.keySet(), ROWS_PER_ROUND));
+        List<OutboxRepository.Head> open =
+                databases.read(organisation, session -> new OutboxRepository(session).heads(parked.keySet(), ROWS_PER_ROUND));
         if (open.isEmpty() && parked.isEmpty()) {
             waitingSince.remove(organisation);
             turn.over(organisation);
@@ -67,19 +67,19 @@ public class OutboxSender {
         return true;
     }
 
-    private static List<Long> unsigned(List<OpenRows.Head> open) {
-        int rows = open.stream().allMatch(OpenRows.Head::onlySells) ? ROWS_PER_ROUND : OTHER_THAN_SALES_PER_ROUND;
+    private static List<Long> unsigned(List<OutboxRepository.Head> open) {
+        int rows = open.stream().allMatch(OutboxRepository.Head::onlySells) ? ROWS_PER_ROUND : OTHER_THAN_SALES_PER_ROUND;
         return open.stream()
                 .limit(rows)
                 .filter(head -> !head.isSigned())
-                .map(OpenRows.Head::id)
+                .map(OutboxRepository.Head::id)
                 .toList();
     }
 
     /** Returns the open rows as they are afterwards. */
-    private List<OpenRows.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
+    private List<OutboxRepository.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
         return databases.of(organisation, session -> {
-            OpenRows rows = new OpenRows(session);
+            OutboxRepository rows = new OutboxRepository(session);
             if (turn.stillOurs(session)) {
                 signing.signTogether(session, organisation, rows.unsigned(unsigned));
             }

@@ -38,12 +38,12 @@ final class Parcels {
     private final Databases databases;
     private final Clock clock;
     private final OrganisationId from;
-    private final List<OpenRows.Head> open;
+    private final List<OutboxRepository.Head> open;
     private final Map<String, Parcel> byBatchId = new HashMap<>();
     private long readAt;
     private long lastIdRead;
 
-    Parcels(Databases databases, Clock clock, OrganisationId from, List<OpenRows.Head> open) {
+    Parcels(Databases databases, Clock clock, OrganisationId from, List<OutboxRepository.Head> open) {
         this.databases = databases;
         this.clock = clock;
         this.from = from;
@@ -51,7 +51,7 @@ final class Parcels {
     }
 
     /** Empty when the batch is no longer open. */
-    Optional<Parcel> take(OpenRows.Head batch) {
+    Optional<Parcel> take(OutboxRepository.Head batch) {
         if (batch.id() > lastIdRead || clock.millis() - readAt > READ_AHEAD_AGE_MAX.toMillis()) {
             readAheadFrom(batch);
         }
@@ -61,8 +61,8 @@ final class Parcels {
         return Optional.ofNullable(byBatchId.remove(batch.batchId()));
     }
 
-    private void readAheadFrom(OpenRows.Head first) {
-        List<OpenRows.Head> wanted = open.stream()
+    private void readAheadFrom(OutboxRepository.Head first) {
+        List<OutboxRepository.Head> wanted = open.stream()
                 .filter(head -> head.id() >= first.id() && head.isSigned())
                 .limit(READ_AHEAD_BATCHES_MAX)
                 .toList();
@@ -77,12 +77,12 @@ final class Parcels {
         }
     }
 
-    private Map<String, Parcel> read(Session session, List<OpenRows.Head> wanted) {
-        Map<String, SignedBatch> bytes = new OpenRows(session)
+    private Map<String, Parcel> read(Session session, List<OutboxRepository.Head> wanted) {
+        Map<String, SignedBatch> bytes = new OutboxRepository(session)
                 .bytes(wanted, READ_AHEAD_BATCH_BYTES_MAX).stream()
                         .collect(Collectors.toMap(SignedBatch::batchId, batch -> batch));
         Map<String, Parcel> parcels = new HashMap<>();
-        for (OpenRows.Head head : wanted) {
+        for (OutboxRepository.Head head : wanted) {
             SignedBatch batch = bytes.get(head.batchId());
             if (batch != null) {
                 parcels.put(head.batchId(), parcel(session, head.partyId(), batch));

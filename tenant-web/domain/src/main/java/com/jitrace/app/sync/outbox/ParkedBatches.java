@@ -84,7 +84,7 @@ final class ParkedBatches {
     }
 
     /** False when no more can be parked. */
-    synchronized boolean park(OpenRows.Head batch, Footprint ofBatch) {
+    synchronized boolean park(OutboxRepository.Head batch, Footprint ofBatch) {
         if (count() >= BATCHES_MAX) {
             return false;
         }

@@ -19,7 +19,7 @@ final class RetriedDelivery {
     private static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
     private final OrganisationId from;
-    private final OpenRows.Head batch;
+    private final OutboxRepository.Head batch;
     private final Runnable copying;
     private final Clock clock;
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
@@ -29,7 +29,7 @@ final class RetriedDelivery {
     private volatile boolean done;
     private volatile boolean tooEarly;
 
-    RetriedDelivery(OrganisationId from, OpenRows.Head batch, Runnable copying, Clock clock) {
+    RetriedDelivery(OrganisationId from, OutboxRepository.Head batch, Runnable copying, Clock clock) {
         this.from = from;
         this.batch = batch;
         this.copying = copying;

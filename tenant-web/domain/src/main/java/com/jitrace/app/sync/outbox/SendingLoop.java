@@ -90,7 +90,7 @@ public class SendingLoop implements BackgroundWorker, Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new OpenRows(session).any() ? look.now() : NEVER;
+        return (session, look) -> new OutboxRepository(session).any() ? look.now() : NEVER;
     }
 
     /** Takes up the statements that a restart or another web node left unsent. */

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.outbox;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Reason;
 import com.jitrace.chain.entry.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,51 +20,51 @@ class SettlingBatches {
     private final Databases databases;
     private final SigningBatches signing;
     private final Events events;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Clock clock;
 
     @Inject
-    SettlingBatches(Databases databases, SigningBatches signing, Events events, ReadModel model, Clock clock) {
+    SettlingBatches(Databases databases, SigningBatches signing, Events events, ReadModelQueries readModelQueries, Clock clock) {
         this.databases = databases;
         this.signing = signing;
         this.events = events;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.clock = clock;
     }
 
-    void submitted(OrganisationId organisation, List<OpenRows.Head> batches) {
+    void submitted(OrganisationId organisation, List<OutboxRepository.Head> batches) {
         if (!batches.isEmpty()) {
-            change(organisation, session -> new OpenRows(session).submitted(batches, clock.millis()));
+            change(organisation, session -> new OutboxRepository(session).submitted(batches, clock.millis()));
         }
     }
 
-    void expired(OrganisationId organisation, OpenRows.Head batch) {
-        change(organisation, session -> new OpenRows(session).unsign(batch.batchId(), clock.millis()));
+    void expired(OrganisationId organisation, OutboxRepository.Head batch) {
+        change(organisation, session -> new OutboxRepository(session).unsign(batch.batchId(), clock.millis()));
     }
 
     /** The projection makes rows final. But data of the first release may hold rows that it has passed and that are open all the same. */
-    void finishIfOverlooked(OrganisationId organisation, OpenRows.Head batch, long height) {
+    void finishIfOverlooked(OrganisationId organisation, OutboxRepository.Head batch, long height) {
         if (clock.millis() > batch.notAfter()) {
             change(organisation, session -> {
-                if (model.cursor(session).height() >= height) {
-                    new OpenRows(session).madeFinal(List.of(batch.batchId()), height, clock.millis());
+                if (readModelQueries.cursor(session).height() >= height) {
+                    new OutboxRepository(session).madeFinal(List.of(batch.batchId()), height, clock.millis());
                 }
             });
         }
     }
 
     /** Refuses the decision that the chain names, and publishes that. Others in the batch are signed again, each alone, since more may be wrong; true if there are any. */
-    boolean refused(OrganisationId organisation, OpenRows.Head batch, Refusal refusal) {
+    boolean refused(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
         return databases.of(organisation, session -> {
-            List<OpenRows.Decision> decisions = new OpenRows(session).of(batch.batchId());
-            List<OpenRows.Decision> others = new ArrayList<>();
+            List<OutboxRepository.Decision> decisions = new OutboxRepository(session).of(batch.batchId());
+            List<OutboxRepository.Decision> others = new ArrayList<>();
             int entry = refusal.entry();
-            for (OpenRows.Decision decision : decisions) {
+            for (OutboxRepository.Decision decision : decisions) {
                 if (refusal.reason() == Reason.COUNTERSIGNATURE) {
                     signing.askForCountersignature(session, decision);
                 } else if (decisions.size() == 1
                         || (entry >= 0 && entry < decision.statements().size())) {
-                    new OpenRows(session)
+                    new OutboxRepository(session)
                             .refused(decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());
                     events.publish(
                             session,

@@ -49,23 +49,23 @@ class SigningBatches {
     }
 
     /** @param decisions oldest first */
-    void signTogether(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {
+    void signTogether(Session session, OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
         sign(session, organisation, groups(held.holdWhereNeeded(session, decisions)));
     }
 
     /** For a decision that the chain sent back, because the brand's own key has changed or its signature has expired. */
-    void askForCountersignature(Session session, OpenRows.Decision decision) {
+    void askForCountersignature(Session session, OutboxRepository.Decision decision) {
         held.hold(session, decision);
     }
 
-    void signEach(Session session, OrganisationId organisation, List<OpenRows.Decision> decisions) {
+    void signEach(Session session, OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
         sign(session, organisation, decisions.stream().map(List::of).toList());
     }
 
-    private static List<List<OpenRows.Decision>> groups(List<OpenRows.Decision> decisions) {
-        List<List<OpenRows.Decision>> groups = new ArrayList<>();
+    private static List<List<OutboxRepository.Decision>> groups(List<OutboxRepository.Decision> decisions) {
+        List<List<OutboxRepository.Decision>> groups = new ArrayList<>();
         Size size = Size.NONE;
-        for (OpenRows.Decision next : decisions) {
+        for (OutboxRepository.Decision next : decisions) {
             size = size.plus(next);
             if (groups.isEmpty() || !size.fits() || !mayShare(groups.getLast().getFirst(), next)) {
                 groups.add(new ArrayList<>());
@@ -76,14 +76,14 @@ class SigningBatches {
         return groups;
     }
 
-    private static boolean mayShare(OpenRows.Decision one, OpenRows.Decision other) {
+    private static boolean mayShare(OutboxRepository.Decision one, OutboxRepository.Decision other) {
         return one.onlySells() && other.onlySells() && one.partyId().equals(other.partyId());
     }
 
     private record Size(int entries, int characters, long touches) {
         static final Size NONE = new Size(0, 0, 0);
 
-        Size plus(OpenRows.Decision decision) {
+        Size plus(OutboxRepository.Decision decision) {
             return new Size(
                     entries + decision.statements().size(),
                     characters + decision.characters(),
@@ -100,10 +100,10 @@ class SigningBatches {
         }
     }
 
-    private void sign(Session session, OrganisationId organisation, List<List<OpenRows.Decision>> groups) {
+    private void sign(Session session, OrganisationId organisation, List<List<OutboxRepository.Decision>> groups) {
         Map<String, BatchSigner> signers = new HashMap<>();
         long notAfter = Math.max(clock.millis(), chain.head().time()) + VALID_MILLIS;
-        for (List<OpenRows.Decision> group : groups) {
+        for (List<OutboxRepository.Decision> group : groups) {
             SignedBatch batch = signers.computeIfAbsent(
                             group.getFirst().partyId(), party -> signer(session, organisation, party))
                     .sign(
@@ -112,7 +112,7 @@ class SigningBatches {
                             group.stream()
                                     .flatMap(decision -> decision.statements().stream())
                                     .toList());
-            new OpenRows(session).signed(group, batch, notAfter, clock.millis());
+            new OutboxRepository(session).signed(group, batch, notAfter, clock.millis());
         }
     }
 

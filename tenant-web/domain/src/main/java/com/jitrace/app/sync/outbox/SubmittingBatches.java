@@ -46,7 +46,7 @@ class SubmittingBatches {
     }
 
     /** The rows are marked at the end, because a commit between two batches would give each a block of its own. */
-    void submit(OrganisationId organisation, List<OpenRows.Head> open) {
+    void submit(OrganisationId organisation, List<OutboxRepository.Head> open) {
         settling.submitted(organisation, submitInOrder(organisation, open));
     }
 
@@ -54,11 +54,11 @@ class SubmittingBatches {
      * Returns the batches that the chain has accepted. Only sales overtake a shared batch that is undecided: it may be refused for one sale, and a return of another would then come before that
      * sale.
      */
-    private List<OpenRows.Head> submitInOrder(OrganisationId organisation, List<OpenRows.Head> open) {
+    private List<OutboxRepository.Head> submitInOrder(OrganisationId organisation, List<OutboxRepository.Head> open) {
         Parcels parcels = deliveries.parcels(organisation, open);
-        List<OpenRows.Head> accepted = new ArrayList<>();
+        List<OutboxRepository.Head> accepted = new ArrayList<>();
         List<String> undecidedSales = new ArrayList<>();
-        for (OpenRows.Head batch : open) {
+        for (OutboxRepository.Head batch : open) {
             if (!batch.isSigned()
                     || (!batch.onlySells() && !batch.submitted() && isAnyShared(organisation, undecidedSales))) {
                 break;
@@ -80,7 +80,7 @@ class SubmittingBatches {
     }
 
     /** All in one round, because parked batches expire together, and a recall would wait a round for each. */
-    private void unsignExpired(OrganisationId organisation, List<OpenRows.Head> open) {
+    private void unsignExpired(OrganisationId organisation, List<OutboxRepository.Head> open) {
         long chainTime = chain.head().time();
         open.stream()
                 .filter(batch -> batch.isSigned() && chainTime > batch.notAfter())
@@ -96,10 +96,10 @@ class SubmittingBatches {
 
     private boolean isAnyShared(OrganisationId organisation, List<String> batchIds) {
         return !batchIds.isEmpty()
-                && databases.read(organisation, session -> new OpenRows(session).count(batchIds)) > batchIds.size();
+                && databases.read(organisation, session -> new OutboxRepository(session).count(batchIds)) > batchIds.size();
     }
 
-    private Step step(OrganisationId organisation, OpenRows.Head batch, Parcels parcels) {
+    private Step step(OrganisationId organisation, OutboxRepository.Head batch, Parcels parcels) {
         // read first: a batch that the chain does not have after a block of that time can never come
         boolean expired = chain.head().time() > batch.notAfter();
         Outcome outcome = chain.outcome(batch.batchId());
@@ -120,7 +120,7 @@ class SubmittingBatches {
         };
     }
 
-    private Step submit(OrganisationId organisation, OpenRows.Head batch, SignedBatch bytes) {
+    private Step submit(OrganisationId organisation, OutboxRepository.Head batch, SignedBatch bytes) {
         Submission submission = chain.submit(bytes);
         if (submission instanceof Submission.Refused refused && isForGood(refused.refusal())) {
             return refuse(organisation, batch, refused.refusal());
@@ -130,7 +130,7 @@ class SubmittingBatches {
         return Step.BLOCKED;
     }
 
-    private Step refuse(OrganisationId organisation, OpenRows.Head batch, Refusal refusal) {
+    private Step refuse(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
         return settling.refused(organisation, batch, refusal) ? Step.BLOCKED : Step.SETTLED;
     }
 

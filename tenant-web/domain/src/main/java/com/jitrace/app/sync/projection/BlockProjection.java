@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.chain.entry.Event;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,16 +17,16 @@ import org.hibernate.Session;
 /** Applies certified blocks to an organisation's database: its read model, its outbox and its event log. */
 @ApplicationScoped
 class BlockProjection {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
     private final Events events;
     private final Partners partners;
     private final QueryCache cache;
 
     @Inject
-    BlockProjection(ReadModel model, Outbox outbox, Events events, Partners partners, QueryCache cache) {
+    BlockProjection(ReadModelQueries readModelQueries, Outbox outbox, Events events, Partners partners, QueryCache cache) {
         this.cache = cache;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.outbox = outbox;
         this.events = events;
         this.partners = partners;
@@ -42,7 +42,7 @@ class BlockProjection {
         cache.invalidate(session);
     }
 
-    void apply(Session session, BlockAudience.Parties parties, List<BlockPart> blocks) {
+    void apply(Session session, BlockAudienceRepository.Parties parties, List<BlockPart> blocks) {
         // a brand may have thousands of partners, and events about goods do not ask for them
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())
@@ -50,7 +50,7 @@ class BlockProjection {
         Visibility slice =
                 new Visibility(parties.own(), parties.brands(), onlyGoods ? Set.of() : partners.ids(session));
         for (BlockPart block : blocks) {
-            events.publishBlock(session, block.height(), new BlockWriter(model, session, slice, block).write());
+            events.publishBlock(session, block.height(), new BlockWriter(readModelQueries, session, slice, block).write());
             List<String> ours = block.entries().stream()
                     .filter(line -> line.place() == 0 && slice.own().contains(line.author()))
                     .map(line -> line.batch().batchId())

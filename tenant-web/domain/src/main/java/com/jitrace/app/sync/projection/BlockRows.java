@@ -2,14 +2,14 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.EventRows;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import org.hibernate.Session;
 
 /** The rows that one block changes in a read model, collected so that many are written by one statement. */
 final class BlockRows {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     private final RunBuffer runs;
     private final SumWriter sums = new SumWriter();
@@ -34,10 +34,10 @@ final class BlockRows {
     private final Set<String> unknownUnits = new HashSet<>();
     private boolean copiedRecall;
 
-    BlockRows(ReadModel model, Session session) {
-        this.model = model;
+    BlockRows(ReadModelQueries readModelQueries, Session session) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
-        this.runs = new RunBuffer(session, RunTable.READ_MODEL);
+        this.runs = new RunBuffer(session, RunQueries.READ_MODEL);
     }
 
     Session session() {
@@ -85,13 +85,13 @@ final class BlockRows {
 
     /** If it is empty, the caller creates the unit. */
     Optional<PackedUnit> unitToPack(String id) {
-        return unknownUnits.remove(id) ? Optional.empty() : new Units(session).find(id);
+        return unknownUnits.remove(id) ? Optional.empty() : new UnitRepository(session).find(id);
     }
 
     /** Whether this organisation issued the batch. */
     boolean isOwn(String ref) {
         return ownBatches.computeIfAbsent(
-                ref, unknown -> model.batch(session, ref).isPresent());
+                ref, unknown -> readModelQueries.batch(session, ref).isPresent());
     }
 
     /** The oldest recall in force of a unit, or of one around it. */
@@ -105,7 +105,7 @@ final class BlockRows {
         return anyUnitRecalled.get()
                 ? unitRecalls.computeIfAbsent(
                         unit,
-                        unknown -> new Units(session).recalls(unit).stream().findFirst())
+                        unknown -> new UnitRepository(session).recalls(unit).stream().findFirst())
                 : Optional.empty();
     }
 
@@ -115,7 +115,7 @@ final class BlockRows {
      */
     void flush() {
         runs.flush();
-        new EventRows(session).insert(steps);
+        new ItemEventRepository(session).insert(steps);
         steps.clear();
         unitRecalls.clear();
         anyUnitRecalled = Optional.empty();

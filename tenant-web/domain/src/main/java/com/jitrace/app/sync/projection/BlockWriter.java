@@ -9,7 +9,7 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.sync.routing.EntryPosition;
@@ -56,18 +56,18 @@ import org.hibernate.Session;
 final class BlockWriter {
     private static final int CASES_TOGETHER_MAX = 5_000;
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     private final Visibility slice;
     private final BlockPart block;
     private final BlockRows rows;
 
-    BlockWriter(ReadModel model, Session session, Visibility slice, BlockPart block) {
-        this.model = model;
+    BlockWriter(ReadModelQueries readModelQueries, Session session, Visibility slice, BlockPart block) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
         this.slice = slice;
         this.block = block;
-        this.rows = new BlockRows(model, session);
+        this.rows = new BlockRows(readModelQueries, session);
     }
 
     /** Returns an event for each entry that concerns the organisation. */
@@ -82,7 +82,7 @@ final class BlockWriter {
         }
         rows.flush();
         rows.sums().write(session, block.time());
-        Cursor cursor = model.cursor(session);
+        Cursor cursor = readModelQueries.cursor(session);
         cursor.moveTo(block.height(), block.time());
         if (rows.hasCopiedRecall()
                 || block.entries().stream()
@@ -137,9 +137,9 @@ final class BlockWriter {
             case Governed governed -> writeGoverned(governed, journal);
             case Declaration declaration -> writeDeclaration(declaration, journal);
             case Movement movement ->
-                new MovementWriter(journal, new CorrectionWriter(model, session, journal)).write(movement);
+                new MovementWriter(journal, new CorrectionWriter(readModelQueries, session, journal)).write(movement);
             case Packing packing -> new PackingWriter(journal, rows).write(packing);
-            case Building building -> new BuildingWriter(model, session, slice, journal).write(building);
+            case Building building -> new BuildingWriter(readModelQueries, session, slice, journal).write(building);
             case Stock stock -> new StockWriter(session, slice, journal).write(stock);
             case Ownership ownership -> new OwnershipWriter(journal).write(ownership);
             case Recalling recalling -> writeRecalling(recalling, journal);
@@ -152,7 +152,7 @@ final class BlockWriter {
         switch (governed) {
             case Party party -> {
                 journal.seen().about(party.party());
-                if (model.party(session, party.party()).isEmpty()) {
+                if (readModelQueries.party(session, party.party()).isEmpty()) {
                     writeParty(party.party(), party.kind(), party.name(), author);
                 }
             }
@@ -240,7 +240,7 @@ final class BlockWriter {
     private void writeRecalling(Recalling recalling, Journal journal) {
         if (slice.brands().contains(journal.line().author())) {
             journal.seen().concerned();
-            RecallWriter recalls = new RecallWriter(model, session, journal);
+            RecallWriter recalls = new RecallWriter(readModelQueries, session, journal);
             switch (recalling) {
                 case Recall recall -> recalls.write(recall);
                 case Lift lift -> recalls.write(lift);

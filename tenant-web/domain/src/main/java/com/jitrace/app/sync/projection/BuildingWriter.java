@@ -1,9 +1,9 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartUse;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.Assemble;
@@ -18,18 +18,18 @@ import org.hibernate.Session;
  * the other side and the entry; the state of the other side stays as far as it knew it already.
  */
 final class BuildingWriter {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     private final Visibility slice;
     private final Journal journal;
-    private final Genealogy genealogy;
+    private final PartQueries genealogy;
 
-    BuildingWriter(ReadModel model, Session session, Visibility slice, Journal journal) {
-        this.model = model;
+    BuildingWriter(ReadModelQueries readModelQueries, Session session, Visibility slice, Journal journal) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
         this.slice = slice;
         this.journal = journal;
-        this.genealogy = new Genealogy(session);
+        this.genealogy = new PartQueries(session);
     }
 
     void write(Building building) {
@@ -37,7 +37,7 @@ final class BuildingWriter {
         String author = journal.line().author();
         String ref = building.item().batch();
         int index = building.item().index();
-        boolean told = sees(ref, model.state(session, ref, index));
+        boolean told = sees(ref, readModelQueries.state(session, ref, index));
         journal.items(step, "", ref, List.of(new Run.Span(index, index)), UnaryOperator.identity());
         boolean in = building instanceof Assemble;
         UnaryOperator<ItemState> after = state -> in
@@ -75,14 +75,14 @@ final class BuildingWriter {
 
     private boolean sees(String ref, ItemState state) {
         return slice.own().contains(journal.line().author())
-                || model.batch(session, ref).isPresent()
+                || readModelQueries.batch(session, ref).isPresent()
                 || slice.holds(state);
     }
 
     /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
     private List<Run.Span> seen(String ref, Run.Span parts) {
         List<Run.Span> left = List.of(parts);
-        for (Run run : Run.within(model.runs(session, ref, parts.first(), parts.last()), parts.first(), parts.last())) {
+        for (Run run : Run.within(readModelQueries.runs(session, ref, parts.first(), parts.last()), parts.first(), parts.last())) {
             if (!sees(ref, run.state())) {
                 left = left.stream()
                         .flatMap(span -> span.without(run.span()).stream())

@@ -28,8 +28,8 @@ public class CatchingUp {
     private volatile boolean done;
 
     @Inject
-    CatchingUp(ChainGateway chain, BatchOwners owners) {
-        this(chain, owners::height, PATIENCE);
+    CatchingUp(ChainGateway chain, BatchOwnerRepository batchOwnerRepository) {
+        this(chain, batchOwnerRepository::height, PATIENCE);
     }
 
     /** @param seen the height of the last block that the databases hold */

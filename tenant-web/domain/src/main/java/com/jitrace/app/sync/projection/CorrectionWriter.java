@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
 import com.jitrace.chain.entry.Correct;
@@ -17,18 +17,18 @@ import org.hibernate.Session;
  * in their journey. The later steps are queried, not stored with the state, because corrections are rare.
  */
 final class CorrectionWriter {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     private final Journal journal;
 
-    CorrectionWriter(ReadModel model, Session session, Journal journal) {
-        this.model = model;
+    CorrectionWriter(ReadModelQueries readModelQueries, Session session, Journal journal) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
         this.journal = journal;
     }
 
     void items(Correct correct, Journal.Step step, String ref, Run.Span span) {
-        List<ItemEvent> corrected = model.stepsOf(session, correct.entry().toString()).stream()
+        List<ItemEvent> corrected = readModelQueries.stepsOf(session, correct.entry().toString()).stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
         List<Run.Span> rest = new ArrayList<>(List.of(span));
@@ -50,7 +50,7 @@ final class CorrectionWriter {
         corrected.ifPresent(event -> unit.heldAs(event.prior()));
         List<ItemEvent> steps = corrected.isEmpty()
                 ? List.of()
-                : model.stepsOf(session, correct.entry().toString());
+                : readModelQueries.stepsOf(session, correct.entry().toString());
         journal.contents(unit.id()).forEach(row -> {
             for (Run run :
                     Run.within(List.of(row.run()), row.run().first(), row.run().last())) {
@@ -84,7 +84,7 @@ final class CorrectionWriter {
         List<Run.Span> left =
                 span.and(new Run.Span(event.first(), event.last())).stream().toList();
         for (Run.Span touched :
-                model.touchedSince(session, event, journal.line().leaf())) {
+                readModelQueries.touchedSince(session, event, journal.line().leaf())) {
             left = without(left, touched);
         }
         return left;

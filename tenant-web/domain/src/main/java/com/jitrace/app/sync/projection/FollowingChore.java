@@ -2,7 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.upkeep.Chore;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -10,20 +10,20 @@ import jakarta.inject.Inject;
 @ApplicationScoped
 class FollowingChore implements Chore {
     private final ProjectionProgress progress;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Projector projector;
 
     @Inject
-    FollowingChore(ProjectionProgress progress, ReadModel model, Projector projector) {
+    FollowingChore(ProjectionProgress progress, ReadModelQueries readModelQueries, Projector projector) {
         this.progress = progress;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.projector = projector;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
         long dueHeight = progress.of(organisation).dueHeight();
-        return (session, look) -> model.cursor(session).height() < dueHeight ? look.now() : NEVER;
+        return (session, look) -> readModelQueries.cursor(session).height() < dueHeight ? look.now() : NEVER;
     }
 
     @Override

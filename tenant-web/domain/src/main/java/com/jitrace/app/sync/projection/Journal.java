@@ -7,7 +7,7 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitEvent;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Details;
@@ -69,8 +69,8 @@ final class Journal {
         return slice.own().contains(party);
     }
 
-    Units units() {
-        return new Units(session);
+    UnitRepository units() {
+        return new UnitRepository(session);
     }
 
     /**

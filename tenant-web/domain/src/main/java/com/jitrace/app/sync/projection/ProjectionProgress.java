@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
@@ -37,7 +37,7 @@ public class ProjectionProgress {
         this.databases = databases;
     }
 
-    void routed(long height, long time, Map<OrganisationId, BlockAudience.Share> concerned) {
+    void routed(long height, long time, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {
         concerned.forEach((organisation, share) -> dueHeights.merge(organisation, share.height(), Math::max));
         routed = new Block(height, time);
     }
@@ -54,7 +54,7 @@ public class ProjectionProgress {
 
     private long storedDueHeight(OrganisationId organisation) {
         return databases.control(session -> {
-            BlockAudience audience = new BlockAudience(session);
+            BlockAudienceRepository audience = new BlockAudienceRepository(session);
             return audience.lastHeight(audience.parties(organisation));
         });
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.RunRows;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,10 +38,10 @@ public final class ReadModelDigest {
 
     /** The digest of the read model in this session's database, 64 hex digits. */
     public static String of(Session session) {
-        return session.doReturningWork(connection -> digest(connection, new RunRows(session)));
+        return session.doReturningWork(connection -> digest(connection, new RunRepository(session)));
     }
 
-    private static String digest(Connection connection, RunRows runs) throws SQLException {
+    private static String digest(Connection connection, RunRepository runs) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (String table : TABLES) {

@@ -2,8 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.sync.routing.ParsedBlocks;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,19 +29,19 @@ class ReadModelFollower {
     }
 
     /** @param more whether further blocks may wait */
-    record Due(BlockAudience.Parties parties, List<BlockPart> blocks, boolean more) {}
+    record Due(BlockAudienceRepository.Parties parties, List<BlockPart> blocks, boolean more) {}
 
     private final ParsedBlocks blocks;
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final BlockProjection projection;
     private final Map<OrganisationId, Position> positions = new ConcurrentHashMap<>();
 
     @Inject
-    ReadModelFollower(ParsedBlocks blocks, Databases databases, ReadModel model, BlockProjection projection) {
+    ReadModelFollower(ParsedBlocks blocks, Databases databases, ReadModelQueries readModelQueries, BlockProjection projection) {
         this.blocks = blocks;
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.projection = projection;
     }
 
@@ -61,7 +61,7 @@ class ReadModelFollower {
         try {
             long height = recheck || position.height.isEmpty()
                     ? databases.of(
-                            organisation, session -> model.cursor(session).height())
+                            organisation, session -> readModelQueries.cursor(session).height())
                     : position.height.getAsLong();
             position.height = OptionalLong.of(followFrom(organisation, height));
         } finally {
@@ -85,8 +85,8 @@ class ReadModelFollower {
     }
 
     Due due(Session control, OrganisationId organisation, long after) {
-        BlockAudience audience = new BlockAudience(control);
-        BlockAudience.Parties parties = audience.parties(organisation);
+        BlockAudienceRepository audience = new BlockAudienceRepository(control);
+        BlockAudienceRepository.Parties parties = audience.parties(organisation);
         List<BlockPart> parts = new ArrayList<>();
         BlockLimit limit = new BlockLimit();
         // another node may have routed blocks that this one does not have yet
@@ -104,7 +104,7 @@ class ReadModelFollower {
 
     /** Returns the cursor's new height. */
     private long apply(Session session, Due due, long expected) {
-        long height = model.cursorToMove(session).height();
+        long height = readModelQueries.cursorToMove(session).height();
         if (height < expected) {
             return height;
         } else if (height > expected) {

@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ReadModel;
-import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,7 +41,7 @@ class RebuildingReadModels implements Chore {
     private final Databases databases;
     private final SpareReadModels spares;
     private final ReadModelFollower follower;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Partners partners;
     private final UpgradingDatabases upgrading;
 
@@ -50,13 +50,13 @@ class RebuildingReadModels implements Chore {
             Databases databases,
             SpareReadModels spares,
             ReadModelFollower follower,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             Partners partners,
             UpgradingDatabases upgrading) {
         this.databases = databases;
         this.spares = spares;
         this.follower = follower;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.partners = partners;
         this.upgrading = upgrading;
     }
@@ -112,7 +112,7 @@ class RebuildingReadModels implements Chore {
      * events.
      */
     private long catchUp(OrganisationId organisation, SpareReadModels.Spare spare, long from) {
-        long last = databases.read(organisation, model::cursor).height();
+        long last = databases.read(organisation, readModelQueries::cursor).height();
         long height = from;
         while (true) {
             long after = height;
@@ -123,7 +123,7 @@ class RebuildingReadModels implements Chore {
                     .filter(block -> block.height() <= last)
                     .toList();
             spare.inTransaction(
-                    session -> blocks.forEach(block -> new BlockWriter(model, session, slice, block).write()));
+                    session -> blocks.forEach(block -> new BlockWriter(readModelQueries, session, slice, block).write()));
             if (blocks.isEmpty()) {
                 return height;
             }
@@ -139,7 +139,7 @@ class RebuildingReadModels implements Chore {
         }
         return databases.bookkeeping(control -> {
             control.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
-            BlockAudience audience = new BlockAudience(control);
+            BlockAudienceRepository audience = new BlockAudienceRepository(control);
             if (audience.lastHeight(audience.parties(organisation)) > height) {
                 return Swap.BEHIND;
             }

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
@@ -15,12 +15,12 @@ import org.hibernate.Session;
 
 /** Writes recalls and their lifting. */
 final class RecallWriter {
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Session session;
     private final Journal journal;
 
-    RecallWriter(ReadModel model, Session session, Journal journal) {
-        this.model = model;
+    RecallWriter(ReadModelQueries readModelQueries, Session session, Journal journal) {
+        this.readModelQueries = readModelQueries;
         this.session = session;
         this.journal = journal;
     }
@@ -42,7 +42,7 @@ final class RecallWriter {
         touch(lift.scope(), "lift");
         session.flush();
         List<RecallFlag.Target> targets = targets(lift.scope());
-        for (RecallFlag flag : model.recallsInForce(session)) {
+        for (RecallFlag flag : readModelQueries.recallsInForce(session)) {
             for (RecallFlag.Target target : targets) {
                 if (!flag.lifted() && overlap(flag.target(), target)) {
                     flag.lift(journal.line().time(), journal.line().leaf());

@@ -3,7 +3,7 @@ package com.jitrace.app.sync.projection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.routing.BlockAudience;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.sync.routing.BlockRouter;
 import com.jitrace.app.sync.routing.ParsedBlocks;
@@ -22,7 +22,7 @@ import org.hibernate.Session;
 /** Projects new blocks into the control database, and finds the organisations that they concern. */
 @ApplicationScoped
 class RoutingBlocks {
-    private record Routed(long height, Map<OrganisationId, BlockAudience.Share> concerned) {}
+    private record Routed(long height, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {}
 
     private final Databases databases;
     private final ParsedBlocks blocks;
@@ -80,7 +80,7 @@ class RoutingBlocks {
         while (cursor.routedHeight() < head && !limit.isReached()) {
             BlockPart block = blocks.at(cursor.routedHeight() + 1);
             if (block.height() > cursor.height()) {
-                BatchOwners.apply(session, block);
+                BatchOwnerRepository.apply(session, block);
                 cursor.moveTo(block.height());
             }
             receivers.addAll(new BlockRouter(session, block).route());
@@ -88,7 +88,7 @@ class RoutingBlocks {
             limit.count(block);
         }
         long reached = Math.min(head, cursor.routedHeight());
-        Map<OrganisationId, BlockAudience.Share> concerned = new BlockAudience(session)
+        Map<OrganisationId, BlockAudienceRepository.Share> concerned = new BlockAudienceRepository(session)
                 .organisations(from, reached, party -> routedElsewhere || receivers.contains(party));
         activity.noteUse(session, concerned.keySet());
         return new Routed(reached, concerned);

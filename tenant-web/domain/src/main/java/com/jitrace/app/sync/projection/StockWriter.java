@@ -2,7 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Stock;
@@ -16,13 +16,13 @@ final class StockWriter {
     private final Session session;
     private final Visibility slice;
     private final Journal journal;
-    private final Genealogy genealogy;
+    private final PartQueries genealogy;
 
     StockWriter(Session session, Visibility slice, Journal journal) {
         this.session = session;
         this.slice = slice;
         this.journal = journal;
-        this.genealogy = new Genealogy(session);
+        this.genealogy = new PartQueries(session);
     }
 
     void write(Stock stock) {

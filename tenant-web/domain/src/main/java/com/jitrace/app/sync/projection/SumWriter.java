@@ -55,7 +55,7 @@ final class SumWriter {
         writeSales(session, products);
         flows.forEach((group, flow) -> {
             if (group.isOnTheWay()) {
-                ShipmentWriter shipments = new ShipmentWriter(session, group);
+                ShipmentRepository shipments = new ShipmentRepository(session, group);
                 shipments.open(flow.joined, blockTime);
                 shipments.close(flow.left, flow.arrived ? blockTime : 0);
             }

@@ -15,30 +15,30 @@ public class KnownRecalls {
     private static final QueryCache.Query<Boolean> IN_FORCE = new QueryCache.Query<>("rm_recall", "rm_lot");
     private static final String SOME_UNIT = "unit";
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
 
     @Inject
-    KnownRecalls(ReadModel model, QueryCache cache) {
-        this.model = model;
+    KnownRecalls(ReadModelQueries readModelQueries, QueryCache cache) {
+        this.readModelQueries = readModelQueries;
         this.cache = cache;
     }
 
     /** The recalls in force that concern an item; those up to the cursor are certainly among them, whichever web node projected them. */
     public List<RecallFlag> ofItem(
-            Session session, String product, String ref, int index, ReadModel.StateAtCursor item) {
+            Session session, String product, String ref, int index, ReadModelQueries.StateAtCursor item) {
         Set<String> targets = targets(session, item.cursor());
         ItemState state = item.state();
         boolean named = targets.contains(product)
                 || targets.contains(ref)
                 || targets.contains(state.lot())
                 || (!state.unit().isEmpty() && targets.contains(SOME_UNIT));
-        return named ? model.recalls(session, product, ref, index, state) : List.of();
+        return named ? readModelQueries.recalls(session, product, ref, index, state) : List.of();
     }
 
     /** Every recall of single items of a batch, lifted or not. */
     public List<RecallFlag> ofSingleItems(Session session, String ref, Cursor cursor) {
-        return targets(session, cursor).contains(ref) ? model.itemRecalls(session, ref) : List.of();
+        return targets(session, cursor).contains(ref) ? readModelQueries.itemRecalls(session, ref) : List.of();
     }
 
     /**

@@ -26,13 +26,13 @@ public class KnownRights {
         }
     }
 
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Cache<OrganisationId, Rights> known =
             Caffeine.newBuilder().maximumSize(ORGANISATIONS_MAX).build();
 
     @Inject
-    KnownRights(ReadModel model) {
-        this.model = model;
+    KnownRights(ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
     }
 
     /**
@@ -47,8 +47,8 @@ public class KnownRights {
         }
         Rights read = new Rights(
                 cursor.rightsHeight(),
-                model.licences(session),
-                new AuthorisationIndex(model.authorisationsForOwnGoods(session)));
+                readModelQueries.licences(session),
+                new AuthorisationIndex(readModelQueries.authorisationsForOwnGoods(session)));
         known.put(organisation, read);
         return read;
     }

@@ -35,7 +35,7 @@ public record MovedItems(int period, String act, String subject, String country,
         return Sql.of(
                         QUERY,
                         bounds,
-                        new EventRows(session).before(bounds.getFirst()).leafIndex(),
+                        new ItemEventRepository(session).before(bounds.getFirst()).leafIndex(),
                         bounds.getLast())
                 .list(
                         session,

@@ -73,10 +73,10 @@ public final class RunBuffer {
     }
 
     private final Session session;
-    private final RunTable table;
+    private final RunQueries table;
     private final Map<String, Batch> batches = new TreeMap<>();
 
-    public RunBuffer(Session session, RunTable table) {
+    public RunBuffer(Session session, RunQueries table) {
         this.session = session;
         this.table = table;
     }

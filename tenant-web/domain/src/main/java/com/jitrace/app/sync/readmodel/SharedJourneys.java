@@ -92,7 +92,7 @@ public record SharedJourneys(Session session) {
         List<SharedJourney> all = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
             List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
-            all.addAll(divide(ref, some, cuts, new EventRows(session).near(ref, some, leafMax)));
+            all.addAll(divide(ref, some, cuts, new ItemEventRepository(session).near(ref, some, leafMax)));
         }
         return all;
     }
@@ -107,7 +107,7 @@ public record SharedJourneys(Session session) {
         events.forEach(event ->
                 journeys.subMap(event.first(), event.last() + 1).values().forEach(journey -> journey.add(event)));
         NavigableMap<Integer, Run> runs = new TreeMap<>();
-        RunTable.READ_MODEL
+        RunQueries.READ_MODEL
                 .read(
                         session,
                         ref,

@@ -37,13 +37,13 @@ import org.hibernate.Session;
 public final class BlockRouter {
     private final Session control;
     private final BlockPart block;
-    private final RoutedSubjects subjects;
+    private final RoutedSubjectRepository subjects;
     private final RoutedGoods goods;
 
     public BlockRouter(Session control, BlockPart block) {
         this.control = control;
         this.block = block;
-        this.subjects = new RoutedSubjects(control);
+        this.subjects = new RoutedSubjectRepository(control);
         this.goods = new RoutedGoods(control, subjects, block);
     }
 
@@ -53,9 +53,9 @@ public final class BlockRouter {
                 .flatMap(line -> line.statement() instanceof Admit admit ? Stream.of(admit.party()) : Stream.empty())
                 .toList());
         Set<String> receivers = new HashSet<>();
-        Map<BlockAudience.Reader, BitSet> entries = new HashMap<>();
+        Map<BlockAudienceRepository.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {
-            for (BlockAudience.Reader reader : readers(block.entries().get(number))) {
+            for (BlockAudienceRepository.Reader reader : readers(block.entries().get(number))) {
                 entries.computeIfAbsent(reader, first -> new BitSet()).set(number);
                 if (!reader.party().equals(block.entries().get(number).author())) {
                     receivers.add(reader.party());
@@ -64,15 +64,15 @@ public final class BlockRouter {
         }
         goods.flush();
         subjects.flush();
-        new BlockAudience(control).store(block.height(), entries);
+        new BlockAudienceRepository(control).store(block.height(), entries);
         return receivers;
     }
 
-    private List<BlockAudience.Reader> readers(EntryPosition line) {
-        Stream<BlockAudience.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
-                .map(party -> new BlockAudience.Reader(party, false));
+    private List<BlockAudienceRepository.Reader> readers(EntryPosition line) {
+        Stream<BlockAudienceRepository.Reader> parties = Stream.concat(Stream.of(line.author()), others(line).stream())
+                .map(party -> new BlockAudienceRepository.Reader(party, false));
         return line.statement() instanceof Recalling
-                ? Stream.concat(parties, Stream.of(new BlockAudience.Reader(line.author(), true)))
+                ? Stream.concat(parties, Stream.of(new BlockAudienceRepository.Reader(line.author(), true)))
                         .toList()
                 : parties.toList();
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -38,14 +38,14 @@ import org.hibernate.Session;
  */
 final class RoutedGoods {
     private final Session control;
-    private final RoutedSubjects subjects;
+    private final RoutedSubjectRepository subjects;
     private final RunBuffer runs;
     private final List<List<Object>> unitSteps = new ArrayList<>();
 
-    RoutedGoods(Session control, RoutedSubjects subjects, BlockPart block) {
+    RoutedGoods(Session control, RoutedSubjectRepository subjects, BlockPart block) {
         this.control = control;
         this.subjects = subjects;
-        this.runs = new RunBuffer(control, RunTable.ROUTING);
+        this.runs = new RunBuffer(control, RunQueries.ROUTING);
         List<BatchItems> named = block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
                 .toList();

@@ -3,7 +3,7 @@ package com.jitrace.app.channel.casework;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CheckPlace;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.question.AnsweringBrands;
@@ -94,7 +94,7 @@ class CaseworkTest {
                         "ASKED Where is this bottle?",
                         "ANSWERED On our shelf",
                         "DECIDED The original is at the shop");
-        assertThat(file.way()).extracting(CaseFacts.WayStep::act).containsExactly("receive", "ship", "release");
+        assertThat(file.way()).extracting(CaseFactQueries.WayStep::act).containsExactly("receive", "ship", "release");
         assertThat(WINE.asBrand(
                         () -> cases.page(id, ListQuery.FIRST_PAGE).orElseThrow().rows()))
                 .extracting(ProblemReport::id)
@@ -215,7 +215,7 @@ class CaseworkTest {
         assertThat(WINE.asBrand(() -> working.addPhoto(id, TestTroubles.photo(99), "")))
                 .isEqualTo(CaseOutcome.TOO_MANY_PHOTOS);
 
-        IntStream.range(WorkingOnCases.PHOTOS_MAX, CaseLog.ENTRIES_MAX)
+        IntStream.range(WorkingOnCases.PHOTOS_MAX, CaseLogRepository.ENTRIES_MAX)
                 .forEach(i -> done(() -> working.note(id, "note " + i)));
 
         assertThat(WINE.asBrand(() -> working.note(id, "one more"))).isEqualTo(CaseOutcome.TOO_MANY_ENTRIES);

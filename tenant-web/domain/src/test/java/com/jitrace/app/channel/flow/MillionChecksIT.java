@@ -3,7 +3,7 @@ package com.jitrace.app.channel.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.detection.ChoosingThresholds;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
 import com.jitrace.app.consumer.scananalysis.Addition;
@@ -44,7 +44,7 @@ class MillionChecksIT {
     private static final int ROUNDS = 5;
 
     private final ReadingChannels channels = APPLICATION.the(ReadingChannels.class);
-    private final ListingAlerts alerts = APPLICATION.the(ListingAlerts.class);
+    private final AlertQueries alertQueries = APPLICATION.the(AlertQueries.class);
 
     @BeforeAll
     static void fill() {
@@ -133,15 +133,15 @@ class MillionChecksIT {
     @Test
     void alertsAreReadInTime() {
         measure("alerts of the overview", 0.3, () -> {
-            assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
-            assertThat(alerts.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
+            assertThat(alertQueries.read().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alertQueries.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
         });
         AlertFilter searched = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
         measure("page 90 of a search in the alerts", 0.5, () -> {
-            assertThat(alerts.read().all()).isEqualTo(YearOfChecks.ALERTS);
-            assertThat(alerts.all()).hasSize(YearOfChecks.PARTNERS);
-            assertThat(alerts.page(searched, ListQuery.page(90)).rows()).isNotEmpty();
+            assertThat(alertQueries.read().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alertQueries.all()).hasSize(YearOfChecks.PARTNERS);
+            assertThat(alertQueries.page(searched, ListQuery.page(90)).rows()).isNotEmpty();
         });
     }
 

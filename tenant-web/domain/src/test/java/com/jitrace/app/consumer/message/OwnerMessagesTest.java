@@ -131,7 +131,7 @@ class OwnerMessagesTest {
                 .the(Databases.class)
                 .of(
                         channel.brand().id(),
-                        session -> new OwnerMessageRows(
+                        session -> new OwnerMessageRepository(
                                         session, APPLICATION.clock().millis())
                                 .take());
         messages.send();

@@ -5,7 +5,7 @@ import static com.jitrace.app.consumer.ownership.TestOwner.BAGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.Cause;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.code.HiddenCodes;
@@ -59,7 +59,7 @@ class CountingHiddenCodesTest {
                 .the(Databases.class)
                 .of(
                         BAGS.brand().id(),
-                        session -> new Histories(session)
+                        session -> new CheckHistoryRepository(session)
                                 .of(BAGS.ref(), index, APPLICATION.clock().millis()))
                 .score();
     }

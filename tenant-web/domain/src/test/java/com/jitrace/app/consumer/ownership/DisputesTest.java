@@ -5,7 +5,7 @@ import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.dispute.DecidingDisputes;
 import com.jitrace.app.consumer.dispute.DisputeCase;
 import com.jitrace.app.consumer.dispute.DisputeStep;
@@ -256,7 +256,7 @@ class DisputesTest {
         int index = person.item().issued().index();
         return APPLICATION
                 .the(Databases.class)
-                .of(WINE.brand().id(), session -> new Alerts(session).ofItem(WINE.ref(), index))
+                .of(WINE.brand().id(), session -> new AlertRepository(session).ofItem(WINE.ref(), index))
                 .stream()
                 .map(alert -> alert.finding().kind())
                 .toList();

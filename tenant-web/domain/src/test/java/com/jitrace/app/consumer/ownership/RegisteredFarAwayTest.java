@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.Wording;
@@ -100,6 +100,6 @@ class RegisteredFarAwayTest {
         int index = buyer.item().issued().index();
         return APPLICATION
                 .the(Databases.class)
-                .of(BAGS.brand().id(), session -> new Alerts(session).ofItem(BAGS.ref(), index));
+                .of(BAGS.brand().id(), session -> new AlertRepository(session).ofItem(BAGS.ref(), index));
     }
 }

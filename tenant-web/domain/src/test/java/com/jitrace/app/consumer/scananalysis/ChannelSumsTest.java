@@ -53,10 +53,10 @@ class ChannelSumsTest {
         assertSumsAreRight();
 
         DATABASES.of(brand.id(), session -> {
-            new Sightings(session, Sql.of("item_index % 5 = 0"))
+            new SightingRepository(session, Sql.of("item_index % 5 = 0"))
                     .with(Concern.OUTSIDE)
                     .changeTo(Concern.LOST);
-            new Sightings(session, Sql.of("item_index % 7 = 0 AND place = 'IT-25'")).delete();
+            new SightingRepository(session, Sql.of("item_index % 7 = 0 AND place = 'IT-25'")).delete();
             return true;
         });
 
@@ -91,8 +91,8 @@ class ChannelSumsTest {
 
     @Test
     void sumsAreForgottenWithTheirSightings() {
-        Sql old = Sql.of("SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckRows.KEPT_DAYS);
-        store(List.of(check(1, today() - CheckRows.KEPT_DAYS - 1, new Addition.Reader("IT-25"), "IT-25")));
+        Sql old = Sql.of("SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBatchRepository.KEPT_DAYS);
+        store(List.of(check(1, today() - CheckBatchRepository.KEPT_DAYS - 1, new Addition.Reader("IT-25"), "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
         store(List.of(check(1, today(), new Addition.Reader("FR-GES"), "FR-GES")));

@@ -36,18 +36,18 @@ class KnownChecksTest {
     void aNodeThatHasMissedAPartOfTheLogReadsItsPagesAgain() {
         assertThat(markOf("BBBBB", 0)).isEqualTo(CodeMark.NONE);
 
-        mark("BBBBB", 0, FirstChecks.KEPT_ROWS + 2);
+        mark("BBBBB", 0, FirstCheckRepository.KEPT_ROWS + 2);
 
         assertThat(markOf("BBBBB", 0)).isEqualTo(CodeMark.COPIED);
         assertThat(markOf("BBBBB", 1)).isEqualTo(CodeMark.COPIED);
         assertThat(databases.<Long>read(BRAND, Sql.of("SELECT COUNT(*) FROM first_check WHERE number > 0")::number))
-                .isEqualTo(FirstChecks.KEPT_ROWS);
+                .isEqualTo(FirstCheckRepository.KEPT_ROWS);
     }
 
     private void mark(String ref, int first, int count) {
         databases.of(BRAND, session -> {
             IntStream.range(first, first + count)
-                    .forEach(index -> new Histories(session)
+                    .forEach(index -> new CheckHistoryRepository(session)
                             .mark(
                                     ref,
                                     index,

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertRaised;
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
@@ -75,8 +75,8 @@ class SimulatedCityQuarterIT {
             }
         }
 
-        ListingAlerts listing = APPLICATION.the(ListingAlerts.class);
-        List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> listing.list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+        AlertQueries alertQueries = APPLICATION.the(AlertQueries.class);
+        List<Alert> first = brand.as(Role.BRAND_ADMIN, () -> alertQueries.list(AlertFilter.OPEN, 0, FIRST_ALERTS));
         List<SimulatedDealers.Diversion> missed = market.diversions.stream()
                 .filter(diversion ->
                         first.stream().noneMatch(alert -> shows(alert, diversion) && !alert.withholdsPartner()))
@@ -91,7 +91,7 @@ class SimulatedCityQuarterIT {
                 honest,
                 causelessByMonth,
                 20 - missed.size(),
-                brand.as(Role.BRAND_ADMIN, listing::read),
+                brand.as(Role.BRAND_ADMIN, alertQueries::read),
                 missed);
 
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
@@ -171,7 +171,7 @@ class SimulatedCityQuarterIT {
                 Optional.empty(),
                 territories.wayOf(state, journey, false, GoodsMark.NONE),
                 territories.markets(List.of()),
-                checked.add(bottle) ? History.NONE : new Histories(session).of(bottle.ref(), bottle.index(), now),
+                checked.add(bottle) ? History.NONE : new CheckHistoryRepository(session).of(bottle.ref(), bottle.index(), now),
                 false,
                 "",
                 false,
@@ -190,7 +190,7 @@ class SimulatedCityQuarterIT {
                         .list(session, row -> row.getLong(1))
                         .stream()
                         .filter(pressing::add)
-                        .map(id -> new Alerts(session).find(id).orElseThrow())
+                        .map(id -> new AlertRepository(session).find(id).orElseThrow())
                         .toList());
     }
 

@@ -6,13 +6,13 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Alerts;
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Addition;
 import com.jitrace.app.consumer.scananalysis.Check;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.unsealing.Seal;
@@ -20,7 +20,7 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsMarked;
-import com.jitrace.app.goods.mark.GoodsMarks;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
@@ -74,7 +74,7 @@ class SimulatedQuarterIT {
                 .forEach(this::live);
 
         List<Alert> open = brand.as(
-                Role.BRAND_ADMIN, () -> APPLICATION.the(ListingAlerts.class).list(AlertFilter.OPEN, 0, FIRST_ALERTS));
+                Role.BRAND_ADMIN, () -> APPLICATION.the(AlertQueries.class).list(AlertFilter.OPEN, 0, FIRST_ALERTS));
         List<SimulatedMarket.Trouble> missed = market.troubles.stream()
                 .filter(trouble -> open.stream().noneMatch(alert -> shows(alert, trouble)))
                 .toList();
@@ -87,7 +87,7 @@ class SimulatedQuarterIT {
                 .count();
         List<Alert> slanders = databases.of(
                 brand.id(),
-                session -> new Alerts(session)
+                session -> new AlertRepository(session)
                         .open(Sql.of(
                                 "IF(a.lot = '', a.ref, a.lot) IN (?)",
                                 market.slandered.stream()
@@ -139,7 +139,7 @@ class SimulatedQuarterIT {
     private void markStolen(SimulatedMarket.Lot lot) {
         lossIds.put(lot, databases.of(brand.id(), session -> {
             APPLICATION.the(Events.class).publish(session, new GoodsMarked(lot.ref()));
-            return new GoodsMarks(session)
+            return new GoodsMarkRepository(session)
                     .add(
                             new MarkedGoods(0, GoodsMark.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
                             Pieces.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
@@ -216,7 +216,7 @@ class SimulatedQuarterIT {
                         false,
                         stolen ? GoodsMark.STOLEN : item.tester() ? GoodsMark.TESTER : GoodsMark.NONE),
                 territories.markets(List.of()),
-                checked.add(item) ? History.NONE : new Histories(session).of(lot.ref(), item.index(), now),
+                checked.add(item) ? History.NONE : new CheckHistoryRepository(session).of(lot.ref(), item.index(), now),
                 false,
                 "Gift set",
                 false,
@@ -240,7 +240,7 @@ class SimulatedQuarterIT {
                 brand.id(),
                 session ->
                         Sql.of("SELECT id FROM alert WHERE strength > 0").list(session, row -> row.getLong(1)).stream()
-                                .map(id -> new Alerts(session).find(id).orElseThrow())
+                                .map(id -> new AlertRepository(session).find(id).orElseThrow())
                                 .toList());
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.consumer.scananalysis.Histories;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -87,7 +87,7 @@ class VerifyingTest {
 
     private static void mark(int item, CodeMark mark) {
         APPLICATION.the(Databases.class).of(BOTTLES.brand().id(), session -> {
-            new Histories(session)
+            new CheckHistoryRepository(session)
                     .mark(BOTTLES.ref(), item, mark, APPLICATION.clock().millis());
             return true;
         });

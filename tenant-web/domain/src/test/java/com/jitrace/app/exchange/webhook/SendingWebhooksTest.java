@@ -237,7 +237,7 @@ class SendingWebhooksTest {
                         session -> secrets.signed(
                                 session,
                                 webhook,
-                                new MessageRows.Outgoing("msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0))));
+                                new WebhookMessageRepository.Outgoing("msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0))));
         Call call = receiver.take().getFirst();
 
         var library = new com.standardwebhooks.Webhook(hook.secret());

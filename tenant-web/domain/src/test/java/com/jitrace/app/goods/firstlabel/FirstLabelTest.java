@@ -19,7 +19,7 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.UsedFeatures;
+import com.jitrace.app.organisation.feature.UsedFeatureQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.session.KeptSessions;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -115,7 +115,7 @@ class FirstLabelTest {
     }
 
     private Set<Feature> used() {
-        return APPLICATION.the(Databases.class).of(brand.id(), APPLICATION.the(UsedFeatures.class)::in);
+        return APPLICATION.the(Databases.class).of(brand.id(), APPLICATION.the(UsedFeatureQueries.class)::in);
     }
 
     private void decide(SignedIn who, boolean approve) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.goods.outcome.RecordedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRow;
@@ -44,10 +44,10 @@ class PackingIntoCasesTest {
                 .extracting(OutboxRow::subject, OutboxRow::state)
                 .containsExactly(tuple("pack", OutboxRow.State.FINAL), tuple("release", OutboxRow.State.FINAL));
         assertThat(wine.asBrand(() -> APPLICATION
-                        .the(ListingUnits.class)
+                        .the(UnitListQueries.class)
                         .page(ListQuery.FIRST_PAGE)
                         .rows()))
-                .extracting(ListingUnits.UnitRow::cases, ListingUnits.UnitRow::items)
+                .extracting(UnitListQueries.UnitRow::cases, UnitListQueries.UnitRow::items)
                 .contains(tuple(100, Map.of(ref, 598L)));
         long record = newest(1).getFirst().id();
         assertThat(wine.asBrand(() -> APPLICATION.the(RecordedGoods.class).of(List.of(record))))

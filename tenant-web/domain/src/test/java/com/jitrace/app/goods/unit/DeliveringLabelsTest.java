@@ -37,7 +37,7 @@ class DeliveringLabelsTest {
         APPLICATION.settle();
 
         Optional<String> unit = databases.of(
-                wine.shop().id(), session -> APPLICATION.the(UnitLabels.class).unit(session, SSCC));
+                wine.shop().id(), session -> APPLICATION.the(UnitLabelRepository.class).unit(session, SSCC));
         assertThat(unit).isPresent();
     }
 }

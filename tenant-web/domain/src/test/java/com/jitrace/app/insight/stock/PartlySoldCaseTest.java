@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -26,7 +26,7 @@ class PartlySoldCaseTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestChannel WINE = TestChannel.of("Partly sold wine");
 
-    private final ListingGoods goods = APPLICATION.the(ListingGoods.class);
+    private final GoodsListQueries goodsListQueries = APPLICATION.the(GoodsListQueries.class);
 
     @BeforeAll
     static void sellFromACase() {
@@ -37,7 +37,7 @@ class PartlySoldCaseTest {
                 .the(Databases.class)
                 .read(
                         WINE.brand().id(),
-                        session -> APPLICATION.the(ReadModel.class).state(session, WINE.ref(), 0))
+                        session -> APPLICATION.the(ReadModelQueries.class).state(session, WINE.ref(), 0))
                 .unit());
         WINE.ship(box);
         WINE.receive(box);
@@ -56,7 +56,7 @@ class PartlySoldCaseTest {
     @Test
     void theShopMovesOnlyWhatIsLeft() {
         Optional<Selection> chosen = WINE.asShop(
-                () -> goods.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
+                () -> goodsListQueries.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
 
         assertThat(chosen)
                 .contains(new Selection.OfRanges(List.of(WINE.items(1, 2), WINE.items(4, 6), WINE.items(8, 11))));
@@ -65,10 +65,10 @@ class PartlySoldCaseTest {
     @Test
     void theCaseAndTheLotCountOnlyWhatIsLeft() {
         assertThat(WINE.asShop(() -> APPLICATION
-                        .the(ListingUnits.class)
+                        .the(UnitListQueries.class)
                         .page(ListQuery.FIRST_PAGE)
                         .rows()))
-                .extracting(ListingUnits.UnitRow::items)
+                .extracting(UnitListQueries.UnitRow::items)
                 .contains(Map.of(WINE.ref(), 9L));
         assertThat(WINE.asBrand(() -> APPLICATION.the(DatingLots.class).list("Partly sold wine", 0, 5)))
                 .extracting(DatingLots.LotRow::items, DatingLots.LotRow::unsold)
@@ -81,12 +81,12 @@ class PartlySoldCaseTest {
 
         assertThat(WINE.asShop(() -> APPLICATION
                         .the(KnownLots.class)
-                        .among(List.of(sold), APPLICATION.the(KnownNames.class).products(List.of(WINE.ref())))))
+                        .among(List.of(sold), APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))
                 .containsEntry(sold, Set.of(TestChannel.LOT));
     }
 
     private GoodsRow row(GoodsFilter.Stage stage) {
-        return goods.list(new GoodsFilter("", WINE.product(), "", "", stage), ListQuery.FIRST_PAGE)
+        return goodsListQueries.list(new GoodsFilter("", WINE.product(), "", "", stage), ListQuery.FIRST_PAGE)
                 .rows()
                 .getFirst();
     }

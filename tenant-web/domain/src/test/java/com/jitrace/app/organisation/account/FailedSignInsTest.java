@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.governance.Applying;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.FollowingApplication;
-import com.jitrace.app.organisation.credential.FailedSignIns;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
@@ -41,14 +41,14 @@ class FailedSignInsTest {
     @Test
     @Tag("mysql")
     void guessesFromManyNetsLeaveEachNetOneTryForADay() {
-        FailedSignIns failedSignIns = APPLICATION.the(FailedSignIns.class);
-        for (int net = 0; net <= FailedSignIns.ALL_NETS_TRIES_MAX; net++) {
-            assertThat(failedSignIns.take("many", "net " + net)).isZero();
+        FailedSignInRepository failedSignInRepository = APPLICATION.the(FailedSignInRepository.class);
+        for (int net = 0; net <= FailedSignInRepository.ALL_NETS_TRIES_MAX; net++) {
+            assertThat(failedSignInRepository.take("many", "net " + net)).isZero();
         }
-        assertThat(failedSignIns.take("many", "net 0")).isEqualTo(900);
+        assertThat(failedSignInRepository.take("many", "net 0")).isEqualTo(900);
         APPLICATION.clock().move(Duration.ofHours(25));
-        failedSignIns.forgetOld();
-        assertThat(List.of(failedSignIns.take("many", "net 0"), failedSignIns.take("many", "net 0")))
+        failedSignInRepository.forgetOld();
+        assertThat(List.of(failedSignInRepository.take("many", "net 0"), failedSignInRepository.take("many", "net 0")))
                 .containsOnly(0L);
     }
 

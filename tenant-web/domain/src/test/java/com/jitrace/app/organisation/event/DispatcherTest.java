@@ -38,7 +38,7 @@ public class DispatcherTest {
 
     private final Databases databases = APPLICATION.the(Databases.class);
     private final Events events = APPLICATION.the(Events.class);
-    private final EventLog log = APPLICATION.the(EventLog.class);
+    private final DomainEventRepository domainEventRepository = APPLICATION.the(DomainEventRepository.class);
     private final String type = "test." + UUID.randomUUID();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
     private boolean repeatsSeveral;
@@ -54,7 +54,7 @@ public class DispatcherTest {
         deliver("1", event -> Subscriber.Result.DONE);
         deliver("2", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "b");
-        assertThat(log.after(BRAND, 0, Set.of(type), 1)
+        assertThat(domainEventRepository.after(BRAND, 0, Set.of(type), 1)
                         .getFirst()
                         .as(Happened.class)
                         .words())
@@ -184,7 +184,7 @@ public class DispatcherTest {
             events.publish(session, new Happened(type + ".had", "a", ""));
             return true;
         });
-        Map<String, Long> cursors = Map.of(type + ".had", log.lastNumber(BRAND));
+        Map<String, Long> cursors = Map.of(type + ".had", domainEventRepository.lastNumber(BRAND));
         List<Subscriber> all = Stream.of(type, type + ".had", type + ".new", type + ".no")
                 .<Subscriber>map(name -> new Recorder(name, false, delivered, event -> Subscriber.Result.DONE))
                 .toList();
@@ -197,17 +197,17 @@ public class DispatcherTest {
     @Test
     void oldEventsAreForgotten() {
         publish("old", "young");
-        log.numberNewEvents(BRAND);
+        domainEventRepository.numberNewEvents(BRAND);
         databases.of(BRAND, session -> {
             Sql.of(
                             "UPDATE domain_event SET happened_at = happened_at - ? WHERE type = ? AND event_key = 'old'",
-                            EventLog.KEPT.toMillis() + 1,
+                            DomainEventRepository.KEPT.toMillis() + 1,
                             type)
                     .execute(session);
             return true;
         });
-        log.forgetOldEvents(BRAND);
-        assertThat(log.after(BRAND, 0, Set.of(type), 9))
+        domainEventRepository.forgetOldEvents(BRAND);
+        assertThat(domainEventRepository.after(BRAND, 0, Set.of(type), 9))
                 .extracting(StoredEvent::key)
                 .containsExactly("young");
     }
@@ -220,10 +220,10 @@ public class DispatcherTest {
     }
 
     private void deliver(String node, Function<StoredEvent, Subscriber.Result> handling) {
-        log.numberNewEvents(BRAND);
+        domainEventRepository.numberNewEvents(BRAND);
         new Dispatcher(
                         databases,
-                        log,
+                        domainEventRepository,
                         APPLICATION.the(Subscribers.class),
                         new WebNode(node.repeat(32)),
                         APPLICATION.clock(),

@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class UpkeepTest {
 
     private long height() {
         return databases
-                .of(brand.id(), application.the(ReadModel.class)::cursor)
+                .of(brand.id(), application.the(ReadModelQueries.class)::cursor)
                 .height();
     }
 

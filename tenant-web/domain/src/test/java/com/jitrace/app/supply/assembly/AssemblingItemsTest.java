@@ -4,7 +4,7 @@ import static com.jitrace.app.testing.TestWorks.GOOD;
 import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.Recorded;
@@ -118,10 +118,10 @@ class AssemblingItemsTest {
         assertThat(build(0, 2)).isEmpty();
         works.settle();
         assertThat(check(0)).isEmpty();
-        Lots lots = works.application.the(Lots.class);
+        LotRepository lotRepository = works.application.the(LotRepository.class);
 
         hold(PartHold.Target.ofLot(
-                works.read(session -> lots.labelled(session, "L-7")).getFirst().id()));
+                works.read(session -> lotRepository.labelled(session, "L-7")).getFirst().id()));
 
         assertThat(ship(0)).containsExactly("capture.blocked-parts");
     }

@@ -74,7 +74,7 @@ class OrderingPartsTest {
                         Outcome.NUMBER,
                         Outcome.PIECES,
                         Outcome.DAY);
-        assertThat(works.admin(RatingSuppliers.class, RatingSuppliers::all)
+        assertThat(works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
                         .getFirst()
                         .late())
                 .isEqualTo(2);
@@ -96,11 +96,11 @@ class OrderingPartsTest {
         assertThat(works.supplier(OrderingParts.class, OrderingParts::received).stream()
                         .map(one -> one.key().number() + " " + one.state() + " " + one.inTime()))
                 .containsOnly("A DELIVERED 0", "B DELIVERED 2", "C CONFIRMED 0");
-        SupplyFigures figures = works.as(Role.AUDITOR, RatingSuppliers.class, RatingSuppliers::all)
+        SupplyFigures figures = works.as(Role.AUDITOR, SupplierRatingQueries.class, SupplierRatingQueries::all)
                 .getFirst();
         assertThat(figures.pieces()).isEqualTo(new SupplyFigures.Whereabouts(5, 1, 3, 1, 0, 0, 0));
         assertThat(figures.score()).as("80 for quality, 50 for time").contains(65);
-        assertThat(works.supplier(RatingSuppliers.class, RatingSuppliers::newlyStopped)
+        assertThat(works.supplier(SupplierRatingQueries.class, SupplierRatingQueries::newlyStopped)
                         .getFirst()
                         .held())
                 .isEqualTo(2);
@@ -118,7 +118,7 @@ class OrderingPartsTest {
         works.ship(0, 1);
         String gate = works.gate(Sampling.NOTHING);
         IntStream.of(0, 1).forEach(index -> works.scan(gate, works.code(index)));
-        assertThat(works.admin(RatingSuppliers.class, RatingSuppliers::all)
+        assertThat(works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
                         .getFirst()
                         .score())
                 .contains(0);
@@ -127,15 +127,15 @@ class OrderingPartsTest {
         works.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
         works.settle();
         SupplyFigures figures =
-                works.admin(RatingSuppliers.class, RatingSuppliers::all).getFirst();
+                works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all).getFirst();
         assertThat(figures.score()).contains(50);
-        List<RatingSuppliers.RefusedPiece> refused =
-                works.admin(RatingSuppliers.class, it -> it.refused(figures.key()));
+        List<SupplierRatingQueries.RefusedPiece> refused =
+                works.admin(SupplierRatingQueries.class, supplierRatingQueries -> supplierRatingQueries.refused(figures.key()));
         assertThat(refused)
                 .extracting(
-                        RatingSuppliers.RefusedPiece::ref,
-                        RatingSuppliers.RefusedPiece::index,
-                        RatingSuppliers.RefusedPiece::reason)
+                        SupplierRatingQueries.RefusedPiece::ref,
+                        SupplierRatingQueries.RefusedPiece::index,
+                        SupplierRatingQueries.RefusedPiece::reason)
                 .containsExactly(tuple(works.ref, 1, Reason.OUT_OF_TOLERANCE));
     }
 
@@ -158,7 +158,7 @@ class OrderingPartsTest {
             assertThat(List.of(
                             claims.all(),
                             orders.received(),
-                            works.application.the(RatingSuppliers.class).stopped()))
+                            works.application.the(SupplierRatingQueries.class).stopped()))
                     .allMatch(List::isEmpty);
             return true;
         });

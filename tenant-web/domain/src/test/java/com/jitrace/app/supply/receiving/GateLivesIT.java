@@ -15,7 +15,7 @@ import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardWords;
-import com.jitrace.app.supply.purchasing.RatingSuppliers;
+import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.supply.recall.RecallNotice;
@@ -291,7 +291,7 @@ class GateLivesIT {
         long blocked = in.stream()
                 .filter(index -> holds.containsKey(index) || recalled.get(index) || cameTwice.contains(index))
                 .count();
-        assertThat(works.admin(RatingSuppliers.class, RatingSuppliers::all)
+        assertThat(works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
                         .getFirst()
                         .pieces())
                 .isEqualTo(new SupplyFigures.Whereabouts(

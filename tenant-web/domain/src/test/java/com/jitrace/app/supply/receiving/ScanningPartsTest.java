@@ -46,8 +46,8 @@ class ScanningPartsTest {
         return WORKS.gate(sampling);
     }
 
-    private static ListingWaitingParts.WaitingPart lying(String label) {
-        return WORKS.clerk(ListingWaitingParts.class, it -> it.page(1)).stream()
+    private static WaitingPartQueries.WaitingPart lying(String label) {
+        return WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1)).stream()
                 .filter(one -> one.label().equals(label))
                 .findFirst()
                 .orElseThrow();
@@ -75,7 +75,7 @@ class ScanningPartsTest {
         WORKS.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
         WORKS.settle();
         assertThat(WORKS.holder(0)).isEqualTo(WORKS.makerParty);
-        List<GateScan> history = WORKS.as(Role.AUDITOR, DecidedScans.class, it -> it.about(WORKS.ref, 0));
+        List<GateScan> history = WORKS.as(Role.AUDITOR, DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(WORKS.ref, 0));
         assertThat(history).extracting(GateScan::words).contains("a slip of the gauge");
         assertThat(history).flatExtracting(GateScan::measuredValues).contains("thickness 2.61 mm");
     }
@@ -86,7 +86,7 @@ class ScanningPartsTest {
         WORKS.ship(10, 10);
         String gate = WORKS.gate(Sampling.NOTHING);
         assertThat(WORKS.scan(gate, WORKS.code(10))).isEqualTo(TOO_THICK);
-        ListingWaitingParts.WaitingPart part = lying(WORKS.code(10));
+        WaitingPartQueries.WaitingPart part = lying(WORKS.code(10));
         assertThat(part.findings())
                 .singleElement()
                 .matches(one -> one.byMaker() && one.deviation().found().equals("2.61 mm"));
@@ -127,7 +127,7 @@ class ScanningPartsTest {
         assertThat(List.of(works.scan(gate, label), works.scan(gate, label)))
                 .containsExactly("ACCEPT", "REJECT [ALREADY_RECEIVED]");
         works.settle();
-        List<GateScan> history = works.as(Role.AUDITOR, DecidedScans.class, it -> it.about(works.ref, 0));
+        List<GateScan> history = works.as(Role.AUDITOR, DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(works.ref, 0));
         assertThat(history).extracting(GateScan::decision).containsExactly(Decision.ACCEPT);
     }
 
@@ -139,11 +139,11 @@ class ScanningPartsTest {
         String label = works.pack(0, 1, 2).getFirst();
         works.ship(0, 1);
         works.scan(works.gate(Sampling.NOTHING), label);
-        String unit = works.clerk(ListingWaitingParts.class, it -> it.page(1))
+        String unit = works.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1))
                 .getFirst()
                 .goods();
         works.clerk(ClearingGates.class, it -> it.open(unit));
-        String part = works.clerk(ListingWaitingParts.class, it -> it.page(1))
+        String part = works.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1))
                 .getFirst()
                 .letInBy();
         OverridingDecisions.Asking accepted =
@@ -191,9 +191,9 @@ class ScanningPartsTest {
     }
 
     private static Map<String, PartState> errands(String gate) {
-        return WORKS.clerk(ListingWaitingParts.class, it -> it.errands(gate)).orElseThrow().stream()
+        return WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.errands(gate)).orElseThrow().stream()
                 .collect(Collectors.toMap(
-                        ListingWaitingParts.WaitingPart::label, ListingWaitingParts.WaitingPart::state));
+                        WaitingPartQueries.WaitingPart::label, WaitingPartQueries.WaitingPart::state));
     }
 
     @Test
@@ -241,7 +241,7 @@ class ScanningPartsTest {
         String gate = deliver(60, 61, Sampling.NOTHING);
         for (int index : List.of(60, 61)) {
             WORKS.scan(gate, WORKS.code(index));
-            String accepted = WORKS.clerk(DecidedScans.class, it -> it.about(WORKS.ref, index))
+            String accepted = WORKS.clerk(DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(WORKS.ref, index))
                     .getFirst()
                     .id();
             WORKS.clerk(Quarantining.class, it -> it.putAside(accepted, "fell down"));
@@ -253,9 +253,9 @@ class ScanningPartsTest {
         WORKS.admin(
                 HoldingParts.class,
                 it -> it.lift(it.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
-        List<ListingWaitingParts.WaitingPart> left = WORKS.clerk(ListingWaitingParts.class, it -> it.page(1));
+        List<WaitingPartQueries.WaitingPart> left = WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1));
         assertThat(left)
-                .extracting(ListingWaitingParts.WaitingPart::label)
+                .extracting(WaitingPartQueries.WaitingPart::label)
                 .doesNotContain(WORKS.code(60), WORKS.code(61));
     }
 

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.OwnedByOne;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.rules.ReferenceWork;
@@ -42,7 +42,7 @@ class MillionPartsIT {
     private static final int LOT_PARTS = ITEMS * PARTS_EACH / LOTS;
     private static final int ROUNDS = 7;
 
-    private static final ReadModel model = APPLICATION.the(ReadModel.class);
+    private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
     private static WhereUsed spread;
     private static AssemblyLinks kinship;
 

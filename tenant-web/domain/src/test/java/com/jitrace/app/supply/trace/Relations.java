@@ -2,9 +2,9 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +17,9 @@ public final class Relations {
     private final Databases databases;
     private final AssemblyLinks kinship;
 
-    public Relations(Databases databases, BatchOwners batchOwners) {
+    public Relations(Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.databases = databases;
-        this.kinship = new AssemblyLinks(databases, batchOwners);
+        this.kinship = new AssemblyLinks(databases, batchOwnerRepository);
     }
 
     /** The parts directly inside an item. */
@@ -45,7 +45,7 @@ public final class Relations {
     public Set<String> holders(OrganisationId organisation, String lot) {
         return databases.of(organisation, session -> {
             Set<String> holders = new TreeSet<>();
-            new Genealogy(session)
+            new PartQueries(session)
                     .stockOf(lot, FOUND_MAX).stream().map(CountedStock::holder).forEach(holders::add);
             return holders;
         });

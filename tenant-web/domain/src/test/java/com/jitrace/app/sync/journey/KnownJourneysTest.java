@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.ItemName;
@@ -27,7 +27,7 @@ class KnownJourneysTest {
     private static final int ITEMS = 60;
 
     private final TestApplication application = TestApplication.running();
-    private final ReadModel model = application.the(ReadModel.class);
+    private final ReadModelQueries readModelQueries = application.the(ReadModelQueries.class);
     private final TestChannel channel = TestChannel.of("Cached");
     private final String ref = channel.brand().codes(channel.product(), FIRST + ITEMS);
     private final Random random = new Random(TestSeed.or(1));
@@ -66,11 +66,11 @@ class KnownJourneysTest {
                         application.the(KnownJourneys.class).of(session, brand, new ItemName(ref, index), 0);
                 assertThat(cached.current().state())
                         .as("item %d", index)
-                        .isEqualTo(model.stateAtCursor(session, ref, index).state());
+                        .isEqualTo(readModelQueries.stateAtCursor(session, ref, index).state());
                 assertThat(cached.steps())
                         .as("item %d", index)
                         .map(ItemEvent::id)
-                        .isEqualTo(model.journey(session, ref, index).stream()
+                        .isEqualTo(readModelQueries.journey(session, ref, index).stream()
                                 .map(ItemEvent::id)
                                 .toList());
             }

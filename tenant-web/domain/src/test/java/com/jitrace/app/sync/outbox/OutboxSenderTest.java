@@ -157,7 +157,7 @@ class OutboxSenderTest {
         roundWith(batch -> {
             Thread.ofPlatform()
                     .start(() -> databases.of(brand.id(), session -> {
-                        new OpenRows(session)
+                        new OutboxRepository(session)
                                 .madeFinal(
                                         List.of(Objects.requireNonNull(
                                                 newest(session).batchId())),

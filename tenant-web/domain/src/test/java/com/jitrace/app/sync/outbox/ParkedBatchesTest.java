@@ -101,7 +101,7 @@ class ParkedBatchesTest {
         ParkedBatches parked = new ParkedBatches();
         ParkedBatches.Destination destination =
                 new ParkedBatches.Destination(wine.brand().id(), Set.of(ID));
-        OpenRows.Head batch = new OpenRows.Head(7, ID, "batch", false, 0, false, 0);
+        OutboxRepository.Head batch = new OutboxRepository.Head(7, ID, "batch", false, 0, false, 0);
         RetriedDelivery delivery = new RetriedDelivery(wine.brand().id(), batch, () -> {}, APPLICATION.clock());
         List<Runnable> hanging = new ArrayList<>();
 

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -128,7 +128,7 @@ class SharedBatchesTest {
 
     private Details details() {
         String auth = databases
-                .of(shop, application.the(ReadModel.class)::authorisations)
+                .of(shop, application.the(ReadModelQueries.class)::authorisations)
                 .getFirst()
                 .id();
         return Details.none().withAuth(auth).withPlace(Place.of("DE-HH"));
@@ -162,7 +162,7 @@ class SharedBatchesTest {
         return databases
                 .of(
                         channel.brand().id(),
-                        session -> application.the(ReadModel.class).runs(session, channel.ref()))
+                        session -> application.the(ReadModelQueries.class).runs(session, channel.ref()))
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD))
                 .map(Run::first)

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.gateway.ChainGateway;
 import java.security.SecureRandom;
@@ -20,7 +20,7 @@ final class TestSenders {
         SigningBatches signing = new SigningBatches(
                 application.the(Keyring.class), chain, clock, new SecureRandom(), application.the(HeldDecisions.class));
         SettlingBatches settling = new SettlingBatches(
-                databases, signing, application.the(Events.class), application.the(ReadModel.class), clock);
+                databases, signing, application.the(Events.class), application.the(ReadModelQueries.class), clock);
         return new OutboxSender(
                 databases,
                 signing,

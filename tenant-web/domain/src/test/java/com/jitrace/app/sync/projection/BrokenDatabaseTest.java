@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.OutboxSender;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -68,7 +68,7 @@ class BrokenDatabaseTest {
     private long height(OrganisationId organisation) {
         return databases.of(
                 organisation,
-                session -> application.the(ReadModel.class).cursor(session).height());
+                session -> application.the(ReadModelQueries.class).cursor(session).height());
     }
 
     /** Keeps the lines that name an organisation. */

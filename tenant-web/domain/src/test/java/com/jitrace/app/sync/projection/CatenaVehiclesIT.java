@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.trace.Relations;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Assemble;
@@ -76,10 +76,10 @@ class CatenaVehiclesIT {
     void everyRelationIsFoundFromBothEnds() throws IOException {
         OutsideData.require(DATA);
         read();
-        ReadModel model = APPLICATION.the(ReadModel.class);
+        ReadModelQueries readModelQueries = APPLICATION.the(ReadModelQueries.class);
         build();
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, SLICE, BlockPart.whole(block)).write();
+            new BlockWriter(readModelQueries, session, SLICE, BlockPart.whole(block)).write();
             return true;
         }));
         Relations relations = new Relations(DATABASES, new OwnedByOne(DATABASES, ORGANISATION));

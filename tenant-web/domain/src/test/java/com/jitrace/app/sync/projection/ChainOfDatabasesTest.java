@@ -34,7 +34,7 @@ class ChainOfDatabasesTest {
 
     @BeforeEach
     void remember() {
-        height = application.the(BatchOwners.class).height();
+        height = application.the(BatchOwnerRepository.class).height();
     }
 
     @AfterEach

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.Optional;
 
 /** Every batch belongs to this organisation. */
-public final class OwnedByOne extends BatchOwners {
+public final class OwnedByOne extends BatchOwnerRepository {
     private final OrganisationId organisation;
 
     public OwnedByOne(Databases databases, OrganisationId organisation) {

@@ -7,10 +7,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Genealogy;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
@@ -69,7 +69,7 @@ class PartsProjectionTest {
     private static final Visibility OF_THE_OTHER = new Visibility(Set.of(OTHER_SUPPLIER), Set.of(MAKER), Set.of());
     private static final Visibility OF_THE_GARAGE = new Visibility(Set.of(GARAGE), Set.of(MAKER), Set.of());
 
-    private static final ReadModel model = APPLICATION.the(ReadModel.class);
+    private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
     private final List<CertifiedBlock> chain = new ArrayList<>();
     private long leaves;
@@ -252,7 +252,7 @@ class PartsProjectionTest {
     private static List<String> inCar(int index) {
         return DATABASES.of(
                 ORGANISATION,
-                session -> new Genealogy(session)
+                session -> new PartQueries(session)
                         .partsOf(CARS, index, 100).stream()
                                 .map(use -> use.ref() + " " + use.parts().first() + "-"
                                         + use.parts().last() + (use.inside() ? "" : " out"))
@@ -262,7 +262,7 @@ class PartsProjectionTest {
     private static List<String> uses(int part) {
         return DATABASES.of(
                 ORGANISATION,
-                session -> new Genealogy(session)
+                session -> new PartQueries(session)
                         .usesOf(PARTS, new Run.Span(part, part), 100).stream()
                                 .sorted((one, other) ->
                                         Long.compare(one.in().leaf(), other.in().leaf()))
@@ -273,7 +273,7 @@ class PartsProjectionTest {
     private static Map<String, Long> balances() {
         return DATABASES.of(
                 ORGANISATION,
-                session -> new Genealogy(session)
+                session -> new PartQueries(session)
                         .stockOf(LOT, 100).stream().collect(Collectors.toMap(CountedStock::holder, CountedStock::qty)));
     }
 

@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
@@ -67,7 +67,7 @@ class ProjectionTest {
     private static final Visibility OF_THE_SHOP = new Visibility(Set.of(SHOP), Set.of(BRAND), Set.of());
     private static final Visibility OF_A_STRANGER = new Visibility(Set.of("9".repeat(32)), Set.of(), Set.of());
 
-    private static final ReadModel model = APPLICATION.the(ReadModel.class);
+    private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
     private final List<CertifiedBlock> chain = new ArrayList<>();
     private long leaves;

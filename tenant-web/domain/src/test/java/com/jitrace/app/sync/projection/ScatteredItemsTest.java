@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class ScatteredItemsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
-    private static final ReadModel MODEL = APPLICATION.the(ReadModel.class);
+    private static final ReadModelQueries MODEL = APPLICATION.the(ReadModelQueries.class);
     private static final OrganisationId ORGANISATION =
             APPLICATION.the(Organisations.class).prepare();
     private static final String BRAND = "b".repeat(32);
@@ -123,7 +123,7 @@ class ScatteredItemsTest {
                 spans.add(new Run.Span(i, i));
             }
             DATABASES.of(ORGANISATION, session -> {
-                RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
+                RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
                 runs.preload(REF, spans);
                 spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
                 runs.flush();
@@ -145,14 +145,14 @@ class ScatteredItemsTest {
         for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 2_000)))) {
             empty();
             DATABASES.of(ORGANISATION, session -> {
-                RunBuffer written = new RunBuffer(session, RunTable.READ_MODEL);
+                RunBuffer written = new RunBuffer(session, RunQueries.READ_MODEL);
                 held.forEach(span -> written.change(
                         "0THER",
                         new Run.Span(Math.max(0, span.first() - 5), span.last()),
                         state -> state.withCustodian(BRAND)));
                 written.flush();
 
-                RunBuffer read = new RunBuffer(session, RunTable.READ_MODEL);
+                RunBuffer read = new RunBuffer(session, RunQueries.READ_MODEL);
                 read.preload("0THER", asked);
                 return assertThat(asked)
                         .flatMap(span -> read.within("0THER", span))

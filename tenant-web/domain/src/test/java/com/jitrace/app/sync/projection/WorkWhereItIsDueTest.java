@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -85,6 +85,6 @@ class WorkWhereItIsDueTest {
     }
 
     private Cursor cursor(OrganisationId organisation) {
-        return databases.of(organisation, application.the(ReadModel.class)::cursor);
+        return databases.of(organisation, application.the(ReadModelQueries.class)::cursor);
     }
 }

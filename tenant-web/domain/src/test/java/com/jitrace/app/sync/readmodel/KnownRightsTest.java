@@ -14,7 +14,7 @@ class KnownRightsTest {
     private static final String BRAND = "b".repeat(32);
 
     /** A database with one licence, whose number of codes the test sets. */
-    private static final class Told extends ReadModel {
+    private static final class Told extends ReadModelQueries {
         private long granted = 100;
 
         @Override

@@ -6,7 +6,7 @@ import com.jitrace.app.governance.Proposals;
 import com.jitrace.app.governance.tier.AdmittingPartners;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.Preset;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Newcomer;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -65,7 +65,7 @@ class DemoAdmission {
                 .orElseThrow()
                 .id());
         databases.of(brand, session -> {
-            new PartnerRows(session).setReadsCodes(party, true);
+            new PartnershipRepository(session).setReadsCodes(party, true);
             return true;
         });
     }

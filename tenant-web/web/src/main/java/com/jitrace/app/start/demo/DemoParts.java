@@ -10,7 +10,7 @@ import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.DecidedScans;
+import com.jitrace.app.supply.receiving.DecidedScanRepository;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.trace.TracingParts;
@@ -47,7 +47,7 @@ public class DemoParts {
     private ScanningParts scanning;
 
     @Inject
-    private DecidedScans decided;
+    private DecidedScanRepository decidedScanRepository;
 
     @Inject
     private TracingParts tracing;
@@ -140,8 +140,8 @@ public class DemoParts {
             }
         }
         done.until(() -> accepted.stream()
-                .allMatch(id -> decided.find(id)
-                        .filter(view -> view.standing() == DecidedScans.Standing.FINAL)
+                .allMatch(id -> decidedScanRepository.find(id)
+                        .filter(view -> view.standing() == DecidedScanRepository.Standing.FINAL)
                         .isPresent()));
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.governance.branddomain.ServedDomains;
 import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -54,7 +54,7 @@ public class BrandDomainFilter implements Filter {
             "This address answers only for the codes of its own brand."));
 
     private final ServedDomains domains;
-    private final BatchOwners batchOwners;
+    private final BatchOwnerRepository batchOwnerRepository;
     private final Linking linking;
     private final BaseUrl platform;
     private final VendorCodes vendorCodes;
@@ -62,13 +62,13 @@ public class BrandDomainFilter implements Filter {
     @Inject
     public BrandDomainFilter(
             ServedDomains domains,
-            BatchOwners batchOwners,
+            BatchOwnerRepository batchOwnerRepository,
             Linking linking,
             BaseUrl platform,
             VendorCodes vendorCodes) {
         this.vendorCodes = vendorCodes;
         this.domains = domains;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.linking = linking;
         this.platform = platform;
     }
@@ -148,15 +148,15 @@ public class BrandDomainFilter implements Filter {
     private Stream<OrganisationId> brandsNamed(HttpServletRequest request, String path) {
         Matcher media = MEDIA.matcher(path);
         if (media.lookingAt()) {
-            return batchOwners.owner(media.group(1)).stream();
+            return batchOwnerRepository.owner(media.group(1)).stream();
         }
         if (path.startsWith(HiddenCodeLink.PATH)) {
-            return LabelText.code(path).flatMap(code -> batchOwners.owner(code.ref())).stream();
+            return LabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
         }
         Optional<OrganisationId> ofCode = Address.ofPath(
                         BEFORE_CODE.matcher(request.getRequestURI()).replaceFirst(""))
                 .flatMap(address -> Code.read(address.serial()).or(() -> LabelText.code(address.serial())))
-                .flatMap(code -> batchOwners.owner(code.ref()));
+                .flatMap(code -> batchOwnerRepository.owner(code.ref()));
         Matcher product = PRODUCT.matcher(path);
         if (!product.find() || (ofCode.isPresent() && !asksForLinks(request))) {
             return ofCode.stream();

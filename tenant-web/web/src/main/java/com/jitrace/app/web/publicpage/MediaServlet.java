@@ -6,7 +6,7 @@ import com.jitrace.app.goods.media.Picture;
 import com.jitrace.app.goods.media.Pictures;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.projection.BatchOwners;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -36,14 +36,14 @@ public class MediaServlet extends HttpServlet {
             Pattern.compile("/([0-9A-HJKMNP-TV-Z]{5})/([0-9]{1,8})/([0-9a-f]{64})\\.(jpg|pdf)");
 
     private final transient PageFileService pageFiles;
-    private final transient BatchOwners batchOwners;
+    private final transient BatchOwnerRepository batchOwnerRepository;
     private final transient Pictures pictures;
     private final transient ProductFiles files;
 
     @Inject
-    public MediaServlet(BatchOwners batchOwners, Pictures pictures, ProductFiles files, PageFileService pageFiles) {
+    public MediaServlet(BatchOwnerRepository batchOwnerRepository, Pictures pictures, ProductFiles files, PageFileService pageFiles) {
         this.pageFiles = pageFiles;
-        this.batchOwners = batchOwners;
+        this.batchOwnerRepository = batchOwnerRepository;
         this.pictures = pictures;
         this.files = files;
     }
@@ -51,7 +51,7 @@ public class MediaServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
-        Optional<OrganisationId> brand = path.matches() ? batchOwners.owner(path.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand = path.matches() ? batchOwnerRepository.owner(path.group(1)) : Optional.empty();
         boolean given = brand.isPresent()
                 && (PICTURE.equals(path.group(4))
                         ? isPictureGiven(brand.get(), path, response)
@@ -70,7 +70,7 @@ public class MediaServlet extends HttpServlet {
     private boolean isItemFileGiven(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path =
                 OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
-        Optional<OrganisationId> brand = path.matches() ? batchOwners.owner(path.group(1)) : Optional.empty();
+        Optional<OrganisationId> brand = path.matches() ? batchOwnerRepository.owner(path.group(1)) : Optional.empty();
         Optional<MediaFile> file = brand.flatMap(
                         owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));

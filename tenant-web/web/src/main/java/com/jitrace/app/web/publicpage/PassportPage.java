@@ -6,7 +6,7 @@ import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Audience;
 import com.jitrace.app.passport.version.Passport;
-import com.jitrace.app.passport.version.PassportVersions;
+import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Minute;
 import com.jitrace.app.text.Texts;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public record PassportPage(
         Passport passport,
-        List<PassportVersions.Revision> history,
+        List<PassportVersionRepository.Revision> history,
         Texts texts,
         TranslatingPassports.PassportWords words,
         long at,
@@ -81,7 +81,7 @@ public record PassportPage(
         return Minute.of(passport.newest().writtenAt());
     }
 
-    public String name(PassportVersions.Revision revision) {
+    public String name(PassportVersionRepository.Revision revision) {
         return Minute.of(revision.writtenAt()) + " · "
                 + texts.say("passports.granularity." + revision.granularity().id());
     }

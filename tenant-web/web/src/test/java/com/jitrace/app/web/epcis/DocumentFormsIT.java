@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import java.io.ByteArrayInputStream;
 import java.util.List;
@@ -43,9 +43,9 @@ class DocumentFormsIT extends TabletTrade {
                 .the(Databases.class)
                 .of(
                         BRAND.organisation.id(),
-                        session -> new EventStore(session)
+                        session -> new EpcisEventRepository(session)
                                 .append(
-                                        List.of(new EventStore.NewEvent(
+                                        List.of(new EpcisEventRepository.NewEvent(
                                                 new KeptEvent(text, EventHash.id(earlier), earlier, false), 0)),
                                         0));
         assertThat(MAKER.captured(text).getInt("repeated")).isOne();

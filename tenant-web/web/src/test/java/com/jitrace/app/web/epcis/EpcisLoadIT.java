@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Reply;
@@ -74,14 +74,14 @@ class EpcisLoadIT {
     @Test
     void aQueryOverAMillionEventsIsAnsweredInTime() {
         for (int portion = 0; portion < PORTIONS; portion++) {
-            List<EventStore.NewEvent> some = IntStream.range(portion * EVENTS, (portion + 1) * EVENTS)
+            List<EpcisEventRepository.NewEvent> some = IntStream.range(portion * EVENTS, (portion + 1) * EVENTS)
                     .mapToObj(EpcisLoadIT::numbered)
                     .toList();
             APPLICATION
                     .the(Databases.class)
                     .of(
                             brand.organisation.id(),
-                            session -> new EventStore(session)
+                            session -> new EpcisEventRepository(session)
                                     .append(some, APPLICATION.clock().millis()));
         }
         Map<String, Long> slowest = new TreeMap<>();
@@ -111,13 +111,13 @@ class EpcisLoadIT {
         ReferenceWork.atMost("the slowest query", (double) Collections.max(slowest.values()), 2);
     }
 
-    private static EventStore.NewEvent numbered(int number) {
+    private static EpcisEventRepository.NewEvent numbered(int number) {
         JsonObject event = at(
                         number % 10 == 1 ? "urn:example:yard" : "urn:example:gate:" + number % 200,
                         step(number % 10 == 0 ? "loading" : "storing", "urn:epc:id:sgtin:0614141.107346." + number))
                 .add("eventID", "urn:example:" + number)
                 .add("eventTime", FIRST.plusSeconds(number).toString())
                 .build();
-        return new EventStore.NewEvent(KeptEvent.of(event.toString(), new EpcisEvent(event)), 0);
+        return new EpcisEventRepository.NewEvent(KeptEvent.of(event.toString(), new EpcisEvent(event)), 0);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.PartnerRows;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -136,7 +136,7 @@ class PartnershipsIT {
                 .containsExactly("ENDED", "ACTIVE", "ACTIVE");
         Set<String> readers = APPLICATION
                 .the(Databases.class)
-                .of(BRAND.organisation.id(), session -> new PartnerRows(session).codeReaders());
+                .of(BRAND.organisation.id(), session -> new PartnershipRepository(session).codeReaders());
         assertThat(readers).containsExactly(RIVALS.distributor.party());
     }
 

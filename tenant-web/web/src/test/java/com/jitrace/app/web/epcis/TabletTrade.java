@@ -10,7 +10,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.TestBrand;
@@ -75,7 +75,7 @@ abstract class TabletTrade {
                 .the(Databases.class)
                 .read(
                         BRAND.organisation.id(),
-                        session -> APPLICATION.the(ReadModel.class).state(session, ref, index));
+                        session -> APPLICATION.the(ReadModelQueries.class).state(session, ref, index));
     }
 
     long underWay() {

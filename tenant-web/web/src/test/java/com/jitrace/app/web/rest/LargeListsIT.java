@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.custody.GoodsAtHand;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
-import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.ListPage;
@@ -135,7 +135,7 @@ class LargeListsIT {
     private static ListPage<GoodsRow> goods(int page) {
         GoodsFilter current = GoodsFilter.of(GoodsFilter.Stage.CURRENT);
         return BRAND.organisation.as(
-                Role.BRAND_ADMIN, () -> APPLICATION.the(ListingGoods.class).page(current, page));
+                Role.BRAND_ADMIN, () -> APPLICATION.the(GoodsListQueries.class).page(current, page));
     }
 
     @Test

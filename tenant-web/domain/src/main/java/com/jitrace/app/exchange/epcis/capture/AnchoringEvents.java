@@ -109,7 +109,7 @@ class AnchoringEvents implements EpcisTask {
                                     LogTree.rootOfHashes(Hash.split(leaves)).hex()))));
         }
         Optional<Outbox.Certified> certified = outbox.certified(session, anchor.submission());
-        CaptureRows.of(session, anchor.capture()).ifPresent(rows -> {
+        EpcisCaptureRepository.of(session, anchor.capture()).ifPresent(rows -> {
             if (certified.isEmpty()) {
                 rows.warn(
                         List.of(new EventFault(

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.Backlog;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,26 +31,26 @@ final class ArrivedEvents {
     /** The waiting events of this very capture, if a person runs it again. */
     private final long ownWaiting;
 
-    ArrivedEvents(CaptureRows rows) {
+    ArrivedEvents(EpcisCaptureRepository rows) {
         Session session = rows.session();
         height = RetryingEvents.HEIGHT.number(session);
         Map<Integer, KeptEvent> events = rows.pending(Sql.of("TRUE"));
         Map<Integer, KeptEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
-        EventStore store = new EventStore(session);
+        EpcisEventRepository store = new EpcisEventRepository(session);
         boolean anyDeclared = store.hasDeclarations();
         Map<String, String> hashes = store.hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
                 .flatMap(event ->
                         anyDeclared ? Stream.of(event.key(), KeptEvent.key(event.id(), true)) : Stream.of(event.key()))
                 .toList());
-        OpenEvents open = new OpenEvents(session);
-        List<OpenEvents.OpenEvent> held = open.of(events.values()).stream()
+        OpenEventRepository open = new OpenEventRepository(session);
+        List<OpenEventRepository.OpenEvent> held = open.of(events.values()).stream()
                 .filter(row -> !row.hold().refuses())
                 .toList();
         ownWaiting = held.stream().filter(row -> row.capture() == rows.number()).count();
         Map<String, List<String>> rests = held.stream()
                 .collect(Collectors.toMap(
-                        OpenEvents.OpenEvent::key, row -> row.hold().rest(), (one, copy) -> one));
+                        OpenEventRepository.OpenEvent::key, row -> row.hold().rest(), (one, copy) -> one));
         backlog = new Backlog(
                 rests,
                 open.unfilledUnits(rests.keySet()),

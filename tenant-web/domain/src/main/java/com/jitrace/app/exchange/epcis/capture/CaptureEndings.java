@@ -19,7 +19,7 @@ class CaptureEndings implements FollowedTable {
         this.clock = clock;
     }
 
-    void end(CaptureRows rows, String account) {
+    void end(EpcisCaptureRepository rows, String account) {
         Capture capture = rows.read(1);
         if (rows.isStored()) {
             rows.set("state = 'ENDED', finished_at = ?", clock.millis());

@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
 /** Sorts the events of a capture whose steps are all decided: those to store, those that stay open, and earlier waits that have ended. */
 final class CaptureResult {
     private final OpenCapture capture;
-    private final CaptureRows rows;
-    private final OpenEvents open;
+    private final EpcisCaptureRepository rows;
+    private final OpenEventRepository open;
     private final long now;
     private final Map<Integer, KeptEvent> events;
     private final Map<Integer, EventHold> holds;
     private final Set<Integer> storedBefore;
     private final Set<Integer> moved;
 
-    CaptureResult(OpenCapture capture, CaptureRows rows, long now) {
+    CaptureResult(OpenCapture capture, EpcisCaptureRepository rows, long now) {
         this.capture = capture;
         this.rows = rows;
         this.now = now;
-        this.open = new OpenEvents(rows.session());
+        this.open = new OpenEventRepository(rows.session());
         this.events = rows.pending(Sql.of("TRUE"));
         this.holds = new HashMap<>(rows.holds());
         this.storedBefore = rows.places("epcis_pending", "stored_before");
@@ -65,7 +65,7 @@ final class CaptureResult {
 
     /** Writes what stays open, and returns the events that are new. */
     List<KeptEvent> write() {
-        List<OpenEvents.OpenEvent> earlier = open.of(events.values());
+        List<OpenEventRepository.OpenEvent> earlier = open.of(events.values());
         open.delete(earlier.stream().filter(row -> row.hold().refuses()).toList());
         if (!earlier.isEmpty()) {
             updateWaiting(earlier.stream().filter(row -> !row.hold().refuses()).toList());
@@ -94,7 +94,7 @@ final class CaptureResult {
         return fresh;
     }
 
-    private void updateWaiting(List<OpenEvents.OpenEvent> waiting) {
+    private void updateWaiting(List<OpenEventRepository.OpenEvent> waiting) {
         Map<String, Integer> places = new HashMap<>();
         Set<String> withdrawn = new HashSet<>();
         events.forEach((place, event) -> {
@@ -111,8 +111,8 @@ final class CaptureResult {
                 false,
                 row -> List.of(StoredOnly.DECLARED_WRONG.of(0)),
                 now);
-        List<OpenEvents.OpenEvent> ended = new ArrayList<>();
-        for (OpenEvents.OpenEvent row : waiting) {
+        List<OpenEventRepository.OpenEvent> ended = new ArrayList<>();
+        for (OpenEventRepository.OpenEvent row : waiting) {
             EventHold hold = holds.get(places.get(row.key()));
             if (hold != null) {
                 EventHold merged = new EventHold(

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.store.CapturedEntries;
+import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -31,6 +31,6 @@ class CaptureTerms {
     /** Longer than the chain allows corrections, so that a late declaration is told why it fails. */
     @Produces
     Term movements() {
-        return CapturedEntries.movementsKept(KEPT);
+        return CapturedEntryRepository.movementsKept(KEPT);
     }
 }

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -112,7 +112,7 @@ public class CapturingEvents {
         long now = unitOfWork.now();
         return unitOfWork.inOwnDatabase(session -> {
             requireRoom(session);
-            CaptureRows rows = new CaptureRows(
+            EpcisCaptureRepository rows = new EpcisCaptureRepository(
                     session,
                     Sql.of(
                                     "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at) VALUES (?, ?, ?, 'NEW', ?)",
@@ -137,7 +137,7 @@ public class CapturingEvents {
                     EpcisProblem.Kind.TOO_MANY,
                     OPEN_CAPTURES_MAX + " captures are running. Send this one again when some have ended.");
         }
-        if (new EventStore(session).capturedCharacters() >= STORED_CHARACTERS_MAX) {
+        if (new EpcisEventRepository(session).capturedCharacters() >= STORED_CHARACTERS_MAX) {
             throw new EpcisProblem(
                     EpcisProblem.Kind.CAPTURE_LIMIT,
                     "Your organisation has stored its " + STORED_CHARACTERS_MAX
@@ -147,7 +147,7 @@ public class CapturingEvents {
 
     public Optional<Capture> find(String id) {
         return unitOfWork.inOwnDatabase(
-                session -> CaptureRows.of(session, id).map(rows -> rows.read(DocumentLimits.EVENTS_MAX)));
+                session -> EpcisCaptureRepository.of(session, id).map(rows -> rows.read(DocumentLimits.EVENTS_MAX)));
     }
 
     /**
@@ -160,10 +160,10 @@ public class CapturingEvents {
                         "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
                         before.isEmpty()
                                 ? Long.MAX_VALUE
-                                : CaptureRows.of(session, before)
-                                        .map(CaptureRows::number)
+                                : EpcisCaptureRepository.of(session, before)
+                                        .map(EpcisCaptureRepository::number)
                                         .orElse(0L),
                         rowsMax)
-                .list(session, row -> new CaptureRows(session, row.getLong(1)).read(ERRORS_IN_LISTS_MAX)));
+                .list(session, row -> new EpcisCaptureRepository(session, row.getLong(1)).read(ERRORS_IN_LISTS_MAX)));
     }
 }

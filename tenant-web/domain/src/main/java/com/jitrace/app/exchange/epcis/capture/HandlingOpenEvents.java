@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.step.EventHold;
-import com.jitrace.app.exchange.epcis.step.OutsideCustomers;
+import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
 import com.jitrace.app.exchange.epcis.step.StoredOnly;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -26,7 +26,7 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class HandlingOpenEvents {
-    public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomers.TABLE);
+    public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomerRepository.TABLE);
 
     private static final int REASONS_MAX = 5;
 
@@ -85,30 +85,30 @@ public class HandlingOpenEvents {
     private record OpenCapture(long capture, int refused, boolean urgent) {}
 
     private OpenDocument document(Session session, OpenCapture open) {
-        CaptureRows rows = new CaptureRows(session, open.capture());
+        EpcisCaptureRepository rows = new EpcisCaptureRepository(session, open.capture());
         return new OpenDocument(
                 rows.read(1),
                 open.refused(),
                 open.urgent(),
-                new OpenEvents(session)
+                new OpenEventRepository(session)
                                 .where(Sql.of(
                                         "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
                                         rows.number(),
                                         REASONS_MAX))
                                 .stream()
-                                .map(OpenEvents.OpenEvent::hold)
+                                .map(OpenEventRepository.OpenEvent::hold)
                                 .toList(),
                 unlisted(rows));
     }
 
     /** The GLNs that {@link #runAsSales} would take. */
     public List<String> unlistedCustomers(String capture) {
-        return unitOfWork.inOwnDatabase(session -> CaptureRows.of(session, capture)
+        return unitOfWork.inOwnDatabase(session -> EpcisCaptureRepository.of(session, capture)
                 .map(HandlingOpenEvents::unlisted)
                 .orElse(List.of()));
     }
 
-    private static List<String> unlisted(CaptureRows rows) {
+    private static List<String> unlisted(EpcisCaptureRepository rows) {
         return Sql.of(
                         "SELECT DISTINCT subject FROM epcis_open WHERE capture = ? AND cause = 'UNLISTED' ORDER BY 1",
                         rows.number())
@@ -121,20 +121,20 @@ public class HandlingOpenEvents {
         return ifOpen(capture, this::reopen);
     }
 
-    /** The same after its unlisted customers have become {@link OutsideCustomers}. */
+    /** The same after its unlisted customers have become {@link OutsideCustomerRepository}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public boolean runAsSales(String capture) {
         chainAvailability.mustBeOpen();
         return ifOpen(capture, rows -> {
-            new OutsideCustomers(rows.session()).add(unlisted(rows));
+            new OutsideCustomerRepository(rows.session()).add(unlisted(rows));
             reopen(rows);
         });
     }
 
-    private void reopen(CaptureRows rows) {
+    private void reopen(EpcisCaptureRepository rows) {
         Sql.of(
-                        "INSERT INTO epcis_pending (capture, place, " + EventStore.KEPT_COLUMNS
-                                + ") SELECT capture, place, " + EventStore.KEPT_COLUMNS
+                        "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
+                                + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
                                 + " FROM epcis_open WHERE capture = ? AND NOT is_copy",
                         rows.number())
                 .execute(rows.session());
@@ -155,7 +155,7 @@ public class HandlingOpenEvents {
     /** Its waiting events stay stored and move nothing; refused ones are forgotten. */
     public boolean dismiss(String capture) {
         return ifOpen(capture, rows -> {
-            OpenEvents open = new OpenEvents(rows.session());
+            OpenEventRepository open = new OpenEventRepository(rows.session());
             open.delete(open.where(Sql.of("capture = ? AND cause = 'REFUSED'", rows.number())));
             open.close(
                     open.where(Sql.of(
@@ -167,25 +167,25 @@ public class HandlingOpenEvents {
         });
     }
 
-    private boolean ifOpen(String capture, Consumer<CaptureRows> work) {
+    private boolean ifOpen(String capture, Consumer<EpcisCaptureRepository> work) {
         return unitOfWork.inOwnDatabase(session -> {
-            Optional<CaptureRows> rows = Sql.of(
+            Optional<EpcisCaptureRepository> rows = Sql.of(
                             "SELECT number FROM epcis_capture c WHERE id = ? AND state = 'ENDED' AND EXISTS (SELECT 1 FROM epcis_open o WHERE o.capture = c.number AND NOT o.is_copy) FOR UPDATE",
                             Sql.ascii(capture))
-                    .first(session, row -> new CaptureRows(session, row.getLong(1)));
+                    .first(session, row -> new EpcisCaptureRepository(session, row.getLong(1)));
             rows.ifPresent(work);
             return rows.isPresent();
         });
     }
 
     public List<String> outsideCustomers() {
-        return unitOfWork.inOwnDatabase(session -> new OutsideCustomers(session).all());
+        return unitOfWork.inOwnDatabase(session -> new OutsideCustomerRepository(session).all());
     }
 
     /** Later shipments to this GLN wait again. */
     public void forgetCustomer(String gln) {
         unitOfWork.inOwnDatabase(session -> {
-            new OutsideCustomers(session).remove(gln);
+            new OutsideCustomerRepository(session).remove(gln);
             return true;
         });
     }

@@ -56,8 +56,8 @@ final class OpenCapture {
                 .findFirst();
     }
 
-    CaptureRows rows(Session session) {
-        return new CaptureRows(session, number);
+    EpcisCaptureRepository rows(Session session) {
+        return new EpcisCaptureRepository(session, number);
     }
 
     int revision() {
@@ -65,7 +65,7 @@ final class OpenCapture {
     }
 
     /** Takes the next revision for this transaction, or throws {@link Overtaken}. Call {@link #committed} after the commit. */
-    CaptureRows claim(Session session) {
+    EpcisCaptureRepository claim(Session session) {
         if (Sql.of("SELECT COALESCE(MAX(revision), -1) FROM epcis_capture WHERE number = ? FOR UPDATE", number)
                         .number(session)
                 != revision) {
@@ -80,7 +80,7 @@ final class OpenCapture {
     }
 
     /** One transaction of the work. */
-    void change(UnitOfWork unitOfWork, Consumer<CaptureRows> work) {
+    void change(UnitOfWork unitOfWork, Consumer<EpcisCaptureRepository> work) {
         unitOfWork.inOwnDatabase(session -> {
             work.accept(claim(session));
             return true;

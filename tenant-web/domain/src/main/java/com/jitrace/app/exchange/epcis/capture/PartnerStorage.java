@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -42,7 +42,7 @@ class PartnerStorage {
     /** Copies the organisation's total, so the next capture makes up for a call that a crash prevented. */
     void update(OrganisationId organisation) {
         brandOf(organisation).ifPresent(brand -> {
-            long characters = databases.read(organisation, session -> new EventStore(session).capturedCharacters());
+            long characters = databases.read(organisation, session -> new EpcisEventRepository(session).capturedCharacters());
             databases.control(session -> {
                 Sql.of(
                                 "REPLACE INTO epcis_storage (organisation_id, paying_brand, stored_characters) VALUES (?)",

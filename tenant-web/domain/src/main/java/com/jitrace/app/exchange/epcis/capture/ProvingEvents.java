@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -39,13 +39,13 @@ public class ProvingEvents {
     /** One proof for the event, and one for its error declaration, in the form of docs/spec/epcis.md. */
     public List<JsonObject> proofs(String eventId) {
         team.leader();
-        return unitOfWork.inOwnDatabase(session -> new EventStore(session).withId(eventId)).stream()
+        return unitOfWork.inOwnDatabase(session -> new EpcisEventRepository(session).withId(eventId)).stream()
                 .map(event -> event.leaf() == 0 ? ofCaptured(event) : withEntry(JsonFactory.object(), event.leaf()))
                 .map(JsonObjectBuilder::build)
                 .toList();
     }
 
-    private JsonObjectBuilder ofCaptured(EventStore.Row event) {
+    private JsonObjectBuilder ofCaptured(EpcisEventRepository.Row event) {
         Anchor anchor = unitOfWork.inOwnDatabase(session -> Sql.of(
                         "SELECT first_event, seed, leaves, batch_id FROM epcis_anchor WHERE first_event <= ? ORDER BY first_event DESC LIMIT 1",
                         event.id())

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -65,8 +65,8 @@ class RetryingEvents implements EpcisTask {
                 .execute(session);
         Sql chosen = Sql.of("retried = TRUE AND event_key IN (?)", choose(session, account, now));
         Map<Integer, KeptEvent> events = new TreeMap<>();
-        Sql.of("SELECT " + EventStore.KEPT_COLUMNS + " FROM epcis_open WHERE ? ORDER BY capture, place", chosen)
-                .list(session, EventStore::kept)
+        Sql.of("SELECT " + EpcisEventRepository.KEPT_COLUMNS + " FROM epcis_open WHERE ? ORDER BY capture, place", chosen)
+                .list(session, EpcisEventRepository::kept)
                 .forEach(event -> events.put(events.size() + 1, event));
         Sql.of(
                         "UPDATE epcis_open SET tries = tries + 1, seen_height = ?, late_at = ? + IF(cause = 'UNKNOWN_GOODS', ?, ?), soon_at = LEAST(late_at, ? + ? * IF(cause = 'UNKNOWN_GOODS', tries * tries - 1, tries - ?)) WHERE ?",
@@ -79,7 +79,7 @@ class RetryingEvents implements EpcisTask {
                         TRIES_WITHOUT_PAUSE,
                         chosen)
                 .execute(session);
-        new CaptureRows(
+        new EpcisCaptureRepository(
                         session,
                         Sql.of(
                                         "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at, automatic) VALUES (?, ?, 'PROCEED', 'NEW', ?, TRUE)",

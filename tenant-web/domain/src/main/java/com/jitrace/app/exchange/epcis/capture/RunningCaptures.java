@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.PlanningSteps;
 import com.jitrace.app.exchange.epcis.step.StepPlan;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
@@ -145,7 +145,7 @@ class RunningCaptures implements EpcisTask {
         });
     }
 
-    private void store(OpenCapture capture, CaptureRows rows, boolean stopped) {
+    private void store(OpenCapture capture, EpcisCaptureRepository rows, boolean stopped) {
         long now = unitOfWork.now();
         if (capture.givenUp) {
             rows.refuse(
@@ -170,11 +170,11 @@ class RunningCaptures implements EpcisTask {
         }
     }
 
-    private void append(OpenCapture capture, CaptureRows rows, List<KeptEvent> all, long now) {
-        long first = new EventStore(rows.session())
+    private void append(OpenCapture capture, EpcisCaptureRepository rows, List<KeptEvent> all, long now) {
+        long first = new EpcisEventRepository(rows.session())
                 .append(
                         all.stream()
-                                .map(event -> new EventStore.NewEvent(event, 0))
+                                .map(event -> new EpcisEventRepository.NewEvent(event, 0))
                                 .toList(),
                         now);
         EventCommitments commitments = new EventCommitments(unitOfWork.newId());

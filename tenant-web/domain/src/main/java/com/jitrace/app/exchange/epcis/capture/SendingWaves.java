@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.step.EventStep;
 import com.jitrace.app.exchange.epcis.step.RecordingSteps;
-import com.jitrace.app.exchange.epcis.store.CapturedEntries;
+import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.LateCommit;
@@ -63,7 +63,7 @@ class SendingWaves {
                         + " was neither recorded nor refused");
             }
             late.commit(session -> {
-                CaptureRows rows = capture.claim(session);
+                EpcisCaptureRepository rows = capture.claim(session);
                 rows.hold(attempt.holds(), unitOfWork.now());
                 rows.warn(attempt.warnings(), unitOfWork.now());
                 if (attempt.holds().isEmpty()) {
@@ -109,7 +109,7 @@ class SendingWaves {
         List<EventStep> steps =
                 unitOfWork.inOwnDatabase(session -> capture.rows(session).steps(isSent));
         Map<String, Long> entries =
-                unitOfWork.inOwnDatabase(session -> new CapturedEntries(session, outbox).of(submissions));
+                unitOfWork.inOwnDatabase(session -> new CapturedEntryRepository(session, outbox).of(submissions));
         String refusal = together.stream()
                 .map(Sent::refusal)
                 .filter(why -> !why.isEmpty())
@@ -119,7 +119,7 @@ class SendingWaves {
         capture.change(unitOfWork, rows -> {
             List<String> keys = rows.keys(done);
             boolean sole = steps.size() == 1 && keys.size() == 1 && submissions.size() == 1;
-            CapturedEntries captured = new CapturedEntries(rows.session(), outbox);
+            CapturedEntryRepository captured = new CapturedEntryRepository(rows.session(), outbox);
             captured.settle(submissions, entries, sole ? keys.getFirst() : "");
             captured.share(sole ? List.of() : keys, submissions, unitOfWork.now());
             rows.setSteps(done, "state = 'DONE'");
@@ -135,7 +135,7 @@ class SendingWaves {
         });
     }
 
-    private void retry(CaptureRows rows, Sql isSent, List<EventStep> done, String refusal) {
+    private void retry(EpcisCaptureRepository rows, Sql isSent, List<EventStep> done, String refusal) {
         rows.warn(
                 done.stream()
                         .filter(step -> step.codes().size() + step.units().size() > 1)

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.history;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.exchange.epcis.store.CapturedEntries;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.RevealingCodes;
@@ -110,8 +110,8 @@ public class FollowingRecords implements EpcisTask {
         Portion portion = unitOfWork.inDatabaseOf(organisation, session -> read(session, own, after));
         Map<String, RevealedCodes> revealed = reveal(organisation, portion);
         portion.entries().forEach(entry -> addSerials(entry, revealed));
-        List<EventStore.NewEvent> events = portion.entries().stream()
-                .map(entry -> new EventStore.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
+        List<EpcisEventRepository.NewEvent> events = portion.entries().stream()
+                .map(entry -> new EpcisEventRepository.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
                 .toList();
         long reached = unitOfWork.inDatabaseOf(organisation, session -> {
             long stored =
@@ -120,7 +120,7 @@ public class FollowingRecords implements EpcisTask {
                 return stored;
             }
             Sql.of("UPDATE epcis_counter SET last_leaf = ?", portion.last()).execute(session);
-            new EventStore(session).append(events, unitOfWork.now());
+            new EpcisEventRepository(session).append(events, unitOfWork.now());
             return portion.last();
         });
         return leaves.size() < ENTRIES_AT_ONCE_MAX && reached >= leaves.getLast();
@@ -153,16 +153,16 @@ public class FollowingRecords implements EpcisTask {
     }
 
     private static List<Long> leaves(Session session, long after) {
-        return RecordedEntries.after(after, ENTRIES_AT_ONCE_MAX).list(session, row -> row.getLong(1));
+        return RecordedEntryQueries.after(after, ENTRIES_AT_ONCE_MAX).list(session, row -> row.getLong(1));
     }
 
     /** It asks for the entries again, because the read model may have been emptied for a rebuild since. */
     private Portion read(Session session, Set<String> own, long after) {
         List<Long> leaves = leaves(session, after);
-        RecordedEntries reader = new RecordedEntries(
+        RecordedEntryQueries reader = new RecordedEntryQueries(
                 session,
                 own,
-                new CapturedEntries(session, outbox).between(after + 1, leaves.isEmpty() ? after : leaves.getLast()));
+                new CapturedEntryRepository(session, outbox).between(after + 1, leaves.isEmpty() ? after : leaves.getLast()));
         List<RecordedEntry> entries = new ArrayList<>();
         long last = after;
         int items = 0;

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.query;
 
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.history.FollowingRecords;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,8 +38,8 @@ public class NewEvents {
         inOrder.putAll(Map.of("orderBy", List.of("recordTime"), "orderDirection", List.of("ASC")));
         EventQuery query = new EventQuery(inOrder, link -> records.entriesOf(organisation, link));
         return databases.read(organisation, session -> {
-            long newest = new EventStore(session).lastId();
-            EventPage page = new EventSearch(session, query)
+            long newest = new EpcisEventRepository(session).lastId();
+            EventPage page = new EpcisEventQueries(session, query)
                     .page(new PageToken(cursor, 0, newest, 0), QueryingEvents.PAGE_EVENTS_MAX);
             return new Found(
                     page.events(),

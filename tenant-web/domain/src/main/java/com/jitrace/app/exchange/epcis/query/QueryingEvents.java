@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.query;
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.history.FollowingRecords;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.IndexedField;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -50,9 +50,9 @@ public class QueryingEvents {
             requireCurrent();
         }
         return unitOfWork.readDatabaseOf(self, session -> {
-            EventSearch search = new EventSearch(session, query);
+            EpcisEventQueries search = new EpcisEventQueries(session, query);
             PageToken start =
-                    token.isEmpty() ? new PageToken(0, 0, new EventStore(session).lastId(), 0) : PageToken.read(token);
+                    token.isEmpty() ? new PageToken(0, 0, new EpcisEventRepository(session).lastId(), 0) : PageToken.read(token);
             if (token.isEmpty()) {
                 query.countMax.ifPresent(limit -> requireAtMost(search, start, limit));
             }
@@ -68,7 +68,7 @@ public class QueryingEvents {
         }
     }
 
-    private static void requireAtMost(EventSearch search, PageToken start, int limit) {
+    private static void requireAtMost(EpcisEventQueries search, PageToken start, int limit) {
         Optional<PageToken> next = Optional.of(start);
         for (int pages = 0; next.isPresent(); pages++) {
             if (pages == COUNTED_PAGES_MAX) {
@@ -92,8 +92,8 @@ public class QueryingEvents {
 
     /** The same for the answer to the capture that has brought this event, which needs no administrator. */
     public List<DocumentWriter.Dated> justCaptured(String eventId) {
-        return unitOfWork.inOwnDatabase(session -> new EventStore(session).withId(eventId)).stream()
-                .map(EventStore.Row::dated)
+        return unitOfWork.inOwnDatabase(session -> new EpcisEventRepository(session).withId(eventId)).stream()
+                .map(EpcisEventRepository.Row::dated)
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import com.jitrace.app.goods.adoption.SerialPermit;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -34,14 +34,14 @@ class AdoptingEventSerials {
     private final UnitOfWork unitOfWork;
     private final AdoptingSerials adopting;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    AdoptingEventSerials(UnitOfWork unitOfWork, AdoptingSerials adopting, CodeLookup codeLookup, ReadModel model) {
+    AdoptingEventSerials(UnitOfWork unitOfWork, AdoptingSerials adopting, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.adopting = adopting;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     void adopt(Map<Integer, KeptEvent> events, DocumentOutline outline, MappingContext context) {
@@ -110,7 +110,7 @@ class AdoptingEventSerials {
     boolean isIssued(String ref) {
         return codeLookup
                 .findBatch(ref)
-                .flatMap(batch -> unitOfWork.readDatabaseOf(batch.brand(), session -> model.batch(session, ref)))
+                .flatMap(batch -> unitOfWork.readDatabaseOf(batch.brand(), session -> readModelQueries.batch(session, ref)))
                 .isPresent();
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class DocumentGoods {
     static String label(String epc) {
         return Epc.part(epc, "21").isEmpty()
                 ? Epc.part(epc, "00")
-                : UnitLabels.numberIn(epc).orElse("");
+                : UnitLabelRepository.numberIn(epc).orElse("");
     }
 
     Optional<IssuedItem> item(String epc) {

@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.transport.AddedWaypoints;
 import com.jitrace.app.goods.transport.AddingWaypoints;
@@ -79,7 +79,7 @@ class EventWaypoints {
 
     private List<EventFault> add(NamedByEvent named, List<Placed> placed) {
         // the account may have been disabled since it sent the document
-        List<AddedWaypoints> results = ListingDespatches.TRADERS.stream().anyMatch(unitOfWork.user()::has)
+        List<AddedWaypoints> results = DespatchQueries.TRADERS.stream().anyMatch(unitOfWork.user()::has)
                 ? adding.addToLoad(
                         load(named), placed.stream().map(Placed::position).toList(), Waypoint.WaypointSource.EPCIS)
                 : List.of();

@@ -8,12 +8,12 @@ import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -32,14 +32,14 @@ class FindingEventGoods {
 
     private final Databases databases;
     private final VisibleCodes visibleCodes;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final RevealingCodes revealing;
 
     @Inject
-    FindingEventGoods(Databases databases, VisibleCodes visibleCodes, UnitLabels labels, RevealingCodes revealing) {
+    FindingEventGoods(Databases databases, VisibleCodes visibleCodes, UnitLabelRepository unitLabelRepository, RevealingCodes revealing) {
         this.databases = databases;
         this.visibleCodes = visibleCodes;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.revealing = revealing;
     }
 
@@ -63,8 +63,8 @@ class FindingEventGoods {
                 .toList();
         // a label is copied to its receiver before the shipment is final
         Set<String> packed = databases.read(self, session -> {
-            Map<String, String> ids = labels.units(session, numbers);
-            Set<String> known = new Units(session)
+            Map<String, String> ids = unitLabelRepository.units(session, numbers);
+            Set<String> known = new UnitRepository(session)
                     .findAll(List.copyOf(ids.values())).stream()
                             .map(PackedUnit::id)
                             .collect(Collectors.toSet());
@@ -90,7 +90,7 @@ class FindingEventGoods {
             OrganisationId self, String name, StepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
         DocumentUnits.Contents contents = DocumentUnits.Contents.none();
         databases
-                .read(self, session -> labels.unit(session, name).map(id -> stored(session, id)))
+                .read(self, session -> unitLabelRepository.unit(session, name).map(id -> stored(session, id)))
                 .ifPresent(unit -> {
                     plan.countLoaded(unit.items().stream()
                             .mapToInt(Pieces.Stretch::count)
@@ -111,7 +111,7 @@ class FindingEventGoods {
 
     private static StoredUnit stored(Session session, String id) {
         return new StoredUnit(
-                new Units(session)
+                new UnitRepository(session)
                         .directlyInAny(List.of(id)).stream()
                                 .map(row ->
                                         new Pieces.Stretch(row.ref(), row.run().span()))

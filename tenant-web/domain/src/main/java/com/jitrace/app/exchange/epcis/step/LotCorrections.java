@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
 import java.util.Collection;
@@ -108,7 +108,7 @@ final class LotCorrections {
     }
 
     private static String lot(EpcisEvent event) {
-        return Lots.tidy(event.masterData("lotNumber"));
+        return LotRepository.tidy(event.masterData("lotNumber"));
     }
 
     private Set<IssuedItem> items(EpcisEvent event) {

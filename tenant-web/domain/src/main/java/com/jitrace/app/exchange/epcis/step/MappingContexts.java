@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ class MappingContexts {
     private final Organisations organisations;
     private final FindingEventGoods finding;
     private final Partners partners;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final PartnerGoodsQueries partnerGoods;
 
     @Inject
@@ -31,14 +31,14 @@ class MappingContexts {
             Organisations organisations,
             FindingEventGoods finding,
             Partners partners,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             PartnerGoodsQueries partnerGoods) {
         this.partnerGoods = partnerGoods;
         this.databases = databases;
         this.organisations = organisations;
         this.finding = finding;
         this.partners = partners;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     MappingContext open(OrganisationId self, StepPlan plan, DocumentOutline outline, long now) {
@@ -55,9 +55,9 @@ class MappingContexts {
                 plan,
                 directory,
                 finding.of(self, outline, serials, plan),
-                item -> databases.read(item.brand(), session -> model.state(session, item.ref(), item.index())),
-                new Makers(databases.read(self, model::authorisations), now),
-                Set.copyOf(databases.read(self, session -> new OutsideCustomers(session).all())),
+                item -> databases.read(item.brand(), session -> readModelQueries.state(session, item.ref(), item.index())),
+                new Makers(databases.read(self, readModelQueries::authorisations), now),
+                Set.copyOf(databases.read(self, session -> new OutsideCustomerRepository(session).all())),
                 (brand, to) -> routes.computeIfAbsent(
                         brand.value() + to,
                         route -> partners.mayShip(

@@ -3,8 +3,8 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.store.CapturedEntries;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.Act;
@@ -106,7 +106,7 @@ public class PlanningSteps {
                 ? List.of()
                 : unitOfWork.readDatabaseOf(
                         context.self(),
-                        session -> new EventStore(session)
+                        session -> new EpcisEventRepository(session)
                                 .declarations(
                                         "commissioning",
                                         context.now() - CORRECTED_WITHIN.toMillis(),
@@ -145,9 +145,9 @@ public class PlanningSteps {
     private void declare(EventMapping mapping, String key, Backlog backlog) {
         MappingContext context = mapping.context();
         Optional<String> alone =
-                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntries.soleSubmission(session, key));
+                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntryRepository.soleSubmission(session, key));
         Optional<String> shared =
-                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntries.sharedSubmissions(session, key));
+                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntryRepository.sharedSubmissions(session, key));
         Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(StoredOnly.DECLARED_WRONG);

@@ -20,7 +20,7 @@ import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -61,7 +61,7 @@ public class RecordingSteps {
     private final RecordingMovements movements;
     private final AssemblingItems assembling;
     private final VisibleCodes visibleCodes;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     RecordingSteps(
@@ -69,8 +69,8 @@ public class RecordingSteps {
             RecordingMovements movements,
             AssemblingItems assembling,
             VisibleCodes visibleCodes,
-            ReadModel model) {
-        this.model = model;
+            ReadModelQueries readModelQueries) {
+        this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
         this.movements = movements;
         this.assembling = assembling;
@@ -127,7 +127,7 @@ public class RecordingSteps {
                                 && unitOfWork
                                         .readDatabaseOf(
                                                 unitOfWork.user().organisation(),
-                                                session -> model.state(
+                                                session -> readModelQueries.state(
                                                         session,
                                                         blocked.goods().ref(),
                                                         blocked.goods().first()))

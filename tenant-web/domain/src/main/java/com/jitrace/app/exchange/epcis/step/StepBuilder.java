@@ -4,11 +4,11 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.WrittenTime;
 import com.jitrace.chain.entry.Act;
@@ -188,12 +188,12 @@ final class StepBuilder {
             return because(
                     "epcis.place",
                     "A sale needs the GLN of one of your sites as its readPoint or bizLocation. Add it under Sites.");
-        } else if (kind == Act.RELEASE && !step.other().isEmpty() && !Lots.isLabel(step.other())) {
+        } else if (kind == Act.RELEASE && !step.other().isEmpty() && !LotRepository.isLabel(step.other())) {
             return Optional.of(step.fault(new Refusal(step.other(), "capture.lot-form")));
         } else if (!step.expires().isEmpty()
                 && WrittenTime.meanings(step.expires()).size() != 1) {
             return because("lots.day-bad", "Write the itemExpirationDate like 2031-12-31.");
-        } else if (kind == Act.PACK && UnitLabels.numberIn(step.other()).isEmpty()) {
+        } else if (kind == Act.PACK && UnitLabelRepository.numberIn(step.other()).isEmpty()) {
             return Optional.of(step.fault(new Refusal(step.other(), "capture.sscc-check")));
         } else if (kind == Act.PACK && !units.canPack(goods, step.other())) {
             return because(

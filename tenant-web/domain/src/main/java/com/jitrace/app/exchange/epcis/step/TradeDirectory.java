@@ -6,7 +6,7 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteRows;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -43,14 +43,14 @@ final class TradeDirectory {
 
     TradeDirectory(Databases databases, Organisations organisations, Partners partners, OrganisationId self) {
         Function<Session, List<Site>> withGln = session ->
-                new SiteRows(session).where(Sql.of("closed = 0 AND copied = 0 AND gln <> ''"), Integer.MAX_VALUE);
+                new SiteRepository(session).where(Sql.of("closed = 0 AND copied = 0 AND gln <> ''"), Integer.MAX_VALUE);
         for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             OrganisationId brand = party.tenant();
             List<Site> sites = partners.lasts(party) ? databases.read(brand, withGln) : List.of();
             if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {
                 Sql forAnyBrand = Sql.of("any_brand AND closed = 0 AND gln <> '' AND party = ?", party.id());
                 databases
-                        .read(brand, session -> new SiteRows(session).where(forAnyBrand, Integer.MAX_VALUE))
+                        .read(brand, session -> new SiteRepository(session).where(forAnyBrand, Integer.MAX_VALUE))
                         .forEach(site -> sitesForAnyBrand.put(site.gln(), site));
             }
             gtins.addAll(databases.read(brand, Sql.of("SELECT gtin FROM product")::texts));

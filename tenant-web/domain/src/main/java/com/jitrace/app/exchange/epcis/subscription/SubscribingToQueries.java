@@ -3,14 +3,14 @@ package com.jitrace.app.exchange.epcis.subscription;
 import com.jitrace.app.exchange.epcis.format.EpcisProblem;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
 import com.jitrace.app.exchange.epcis.query.QueryingEvents;
-import com.jitrace.app.exchange.epcis.store.EventStore;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.Grantors;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -34,7 +34,7 @@ public class SubscribingToQueries {
     private final Team team;
     private final QueryingEvents querying;
     private final SubscriptionEndpoints endpoints;
-    private final Grantors grantors;
+    private final GrantorQueries grantorQueries;
 
     @Inject
     SubscribingToQueries(
@@ -42,12 +42,12 @@ public class SubscribingToQueries {
             Team team,
             QueryingEvents querying,
             SubscriptionEndpoints endpoints,
-            Grantors grantors) {
+            GrantorQueries grantorQueries) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.querying = querying;
         this.endpoints = endpoints;
-        this.grantors = grantors;
+        this.grantorQueries = grantorQueries;
     }
 
     /** Only this answer has the {@code secret} of the webhook. */
@@ -69,7 +69,7 @@ public class SubscribingToQueries {
         String url = request.getString("dest", "");
         endpoints.check(url);
         querying.requireCurrent();
-        Grantor grantor = grantors.required(who);
+        Grantor grantor = grantorQueries.required(who);
         return unitOfWork.inOwnDatabase(session -> {
             requireQuery(session, query);
             if (Sql.of("SELECT COUNT(*) FROM epcis_subscription").number(session) >= SUBSCRIPTIONS_MAX) {
@@ -95,7 +95,7 @@ public class SubscribingToQueries {
                                     definition.toString(),
                                     endpoint.wrappedToken(),
                                     streams,
-                                    new EventStore(session).lastBefore(from),
+                                    new EpcisEventRepository(session).lastBefore(from),
                                     due))
                     .execute(session);
             JsonObjectBuilder answer = JsonFactory.object();

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.transport.FilePlaces;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -32,7 +32,7 @@ public class SendingFiles {
     public record ExportProgress(long files, String cursor) {}
 
     private final UnitOfWork unitOfWork;
-    private final ExportingTables tables;
+    private final TableFileQueries tableFileQueries;
     private final ExportingEvents events;
     private final FilePlaces places;
     private final RouteReceipts receipts;
@@ -40,12 +40,12 @@ public class SendingFiles {
     @Inject
     SendingFiles(
             UnitOfWork unitOfWork,
-            ExportingTables tables,
+            TableFileQueries tableFileQueries,
             ExportingEvents events,
             FilePlaces places,
             RouteReceipts receipts) {
         this.unitOfWork = unitOfWork;
-        this.tables = tables;
+        this.tableFileQueries = tableFileQueries;
         this.events = events;
         this.places = places;
         this.receipts = receipts;
@@ -84,13 +84,13 @@ public class SendingFiles {
 
     private OutgoingFile keep(Route route, OutgoingFile.Next next, long last) {
         return unitOfWork.inOwnDatabase(session -> {
-            long number = new RouteRows(session).fileNumberAfter(route.id(), last);
+            long number = new RouteRepository(session).fileNumberAfter(route.id(), last);
             // the route's id keeps apart the files of two routes to one folder
             String name =
                     next.file().name().replace(".", String.format(Locale.ROOT, "-%.8s-%08d.", route.id(), number));
             OutgoingFile file =
                     new OutgoingFile(name, next.file().count(), next.file().content());
-            new RouteRows(session).keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
+            new RouteRepository(session).keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
             file.keep(session, route);
             return file;
         });
@@ -100,8 +100,8 @@ public class SendingFiles {
         String format = route.setting("format");
         if (kind.work() == RouteKind.Work.TABLES_OUT) {
             return route.setting("table").equals("stock")
-                    ? tables.stock(cursor, format)
-                    : tables.movements(cursor, format);
+                    ? tableFileQueries.stock(cursor, format)
+                    : tableFileQueries.movements(cursor, format);
         }
         return events.after(cursor, format);
     }
@@ -109,7 +109,7 @@ public class SendingFiles {
     private void noteSent(Route route, OutgoingFile file) {
         String id = route.receiptId(file.name());
         unitOfWork.inOwnDatabase(session -> {
-            new RouteRows(session).lock(route.id());
+            new RouteRepository(session).lock(route.id());
             file.forget(session, route);
             return receipts.replace(
                     session,

@@ -13,8 +13,8 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.goods.unit.UnitLabels;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Texts;
@@ -52,14 +52,14 @@ public class LabelLookup {
     private final CurrentUser user;
     private final VisibleCodes codes;
     private final SelectionResolver resolver;
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
 
     @Inject
-    LabelLookup(CurrentUser user, VisibleCodes codes, SelectionResolver resolver, KnownNames names) {
+    LabelLookup(CurrentUser user, VisibleCodes codes, SelectionResolver resolver, GoodsNameQueries goodsNameQueries) {
         this.user = user;
         this.codes = codes;
         this.resolver = resolver;
-        this.names = names;
+        this.goodsNameQueries = goodsNameQueries;
     }
 
     /** Whether it is a label of this platform, perhaps with a character too few or too many, rather than an ordinary lot number. */
@@ -88,7 +88,7 @@ public class LabelLookup {
                 self,
                 texts.stream()
                         .filter(text -> !items.containsKey(read.get(text)))
-                        .flatMap(text -> UnitLabels.numberIn(text).stream())
+                        .flatMap(text -> UnitLabelRepository.numberIn(text).stream())
                         .distinct()
                         .toList(),
                 refusal -> {});
@@ -110,7 +110,7 @@ public class LabelLookup {
     }
 
     private static Optional<FoundLabel> unit(String text, Map<String, BrandShare> units) {
-        String sscc = UnitLabels.numberIn(text).orElse("");
+        String sscc = UnitLabelRepository.numberIn(text).orElse("");
         return Optional.ofNullable(units.get(sscc))
                 .map(unit -> new FoundLabel(
                         text, Selection.Found.ofUnit(sscc), unit.party().tenant(), unit.count()));
@@ -135,7 +135,7 @@ public class LabelLookup {
     private RouteFault fault(String text, Refusal refusal) {
         Function<Texts, String> sentence = texts -> refusal.blocked()
                 .map(goods ->
-                        refusal.sentence(texts, text, 1, names.parties().getOrDefault(goods.other(), goods.other())))
+                        refusal.sentence(texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))
                 .orElseGet(() -> refusal.sentence(texts));
         return RouteFault.worded(refusal.publicCode(), Translated.by(sentence.compose(Texts::in)))
                 .about(text);

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.Sites;
+import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class DeliveryCustomers {
     private final Partners partners;
-    private final Sites sites;
+    private final SiteQueries siteQueries;
     private final CurrentUser user;
 
     @Inject
-    DeliveryCustomers(Partners partners, Sites sites, CurrentUser user) {
+    DeliveryCustomers(Partners partners, SiteQueries siteQueries, CurrentUser user) {
         this.partners = partners;
-        this.sites = sites;
+        this.siteQueries = siteQueries;
         this.user = user;
     }
 
@@ -45,7 +45,7 @@ class DeliveryCustomers {
     }
 
     private List<String> called(String name, List<Partners.Addressee> receivers, OrganisationId brand) {
-        String party = name.matches("[0-9]{13}") ? sites.partnerAt(brand, name).orElse(name) : name;
+        String party = name.matches("[0-9]{13}") ? siteQueries.partnerAt(brand, name).orElse(name) : name;
         String folded = Spelling.fold(name);
         String number = PartnerDirectory.numberKey(name);
         return receivers.stream()

@@ -4,7 +4,7 @@ import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.SubmissionOutcomes;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,7 +44,7 @@ public class SettlingReceipts {
             if (outcome.state() != receipt.outcome().state()) {
                 any = true;
                 unitOfWork.inOwnDatabase(session -> {
-                    new RouteRows(session).lock(route.id());
+                    new RouteRepository(session).lock(route.id());
                     return receipts.replace(session, route, receipt.document(), outcome);
                 });
             }

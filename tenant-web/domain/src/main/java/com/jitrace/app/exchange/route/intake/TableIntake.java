@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOutcome;
 import com.jitrace.app.organisation.importing.ImportingFiles;
@@ -25,16 +25,16 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class TableIntake {
     private final ImportingMovements importing;
-    private final OwnTrade trade;
+    private final OwnTradeQueries ownTradeQueries;
     private final RouteReceipts receipts;
     private final ImportingFiles files;
 
     @Inject
-    TableIntake(ImportingMovements importing, OwnTrade trade, RouteReceipts receipts, ImportingFiles files) {
+    TableIntake(ImportingMovements importing, OwnTradeQueries ownTradeQueries, RouteReceipts receipts, ImportingFiles files) {
         this.files = files;
         this.receipts = receipts;
         this.importing = importing;
-        this.trade = trade;
+        this.ownTradeQueries = ownTradeQueries;
     }
 
     RouteReceipt take(Route route, RouteDocument document, byte[] file) {
@@ -42,7 +42,7 @@ class TableIntake {
                 .filter(header -> !header.isBlank())
                 .toList();
         ImportOutcome read =
-                importing.read(route.setting("act"), file, trade.profile().zone(), ignored);
+                importing.read(route.setting("act"), file, ownTradeQueries.profile().zone(), ignored);
         String staged =
                 read instanceof ImportOutcome.Preview preview ? preview.file().id() : "";
         return receipts.issue(

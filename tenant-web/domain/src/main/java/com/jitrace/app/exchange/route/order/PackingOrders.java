@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.order;
 
 import com.jitrace.app.exchange.route.DueRoutes;
 import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.LabelLookup;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.code.BaseUrl;
@@ -61,7 +61,7 @@ public class PackingOrders {
 
     /** The open orders with the oldest first, or the others with the newest first. */
     public List<ShopOrder> list(boolean open, String number, int offset) {
-        return unitOfWork.inOwnDatabase(session -> new ShopOrderRows(session)
+        return unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session)
                 .where(Sql.of(
                         "? ORDER BY " + order(open) + " LIMIT ? OFFSET ?", wanted(open, number), LISTED_MAX, offset)));
     }
@@ -73,7 +73,7 @@ public class PackingOrders {
         return unitOfWork
                 .inOwnDatabase(session -> list.keys(session, query))
                 .load(ids -> unitOfWork.inOwnDatabase(
-                        session -> new ShopOrderRows(session).where(SqlList.inOrder("id", ids))));
+                        session -> new ShopOrderRepository(session).where(SqlList.inOrder("id", ids))));
     }
 
     private static String order(boolean open) {
@@ -90,7 +90,7 @@ public class PackingOrders {
     }
 
     public Optional<ShopOrder> find(String id) {
-        return unitOfWork.inOwnDatabase(session -> new ShopOrderRows(session).find(id));
+        return unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session).find(id));
     }
 
     /** Takes an order off the list without a sale; false unless it is open. */
@@ -98,7 +98,7 @@ public class PackingOrders {
         return find(id).map(order -> unitOfWork.inOwnDatabase(session -> {
                     boolean open = lockIfUnchanged(session, order);
                     if (open) {
-                        new ShopOrderRows(session).change(id, ShopOrder.State.CANCELLED, List.of());
+                        new ShopOrderRepository(session).change(id, ShopOrder.State.CANCELLED, List.of());
                     }
                     return open;
                 }))
@@ -163,7 +163,7 @@ public class PackingOrders {
             return switch (write.get()) {
                 case Recorded.NotRecorded not -> new NotPacked(LabelLookup.faults(not));
                 case Recorded.Waiting sale -> {
-                    new ShopOrderRows(session).packed(order.id(), region, links, sale.outboxIds());
+                    new ShopOrderRepository(session).packed(order.id(), region, links, sale.outboxIds());
                     due.wake(session, order.routeId());
                     yield new Packed(sale);
                 }
@@ -172,8 +172,8 @@ public class PackingOrders {
     }
 
     private static boolean lockIfUnchanged(Session session, ShopOrder order) {
-        new RouteRows(session).lock(order.routeId());
+        new RouteRepository(session).lock(order.routeId());
         return order.state() == ShopOrder.State.OPEN
-                && new ShopOrderRows(session).find(order.id()).equals(Optional.of(order));
+                && new ShopOrderRepository(session).find(order.id()).equals(Optional.of(order));
     }
 }

@@ -7,7 +7,7 @@ import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RoutePauses;
 import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.SubmissionOutcomes;
 import com.jitrace.app.exchange.route.transport.RouteRequests;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -46,7 +46,7 @@ public class SendingLinks {
                 unitOfWork.now(),
                 ORDERS_PER_RUN_MAX);
         boolean waits = false;
-        for (ShopOrder order : unitOfWork.inOwnDatabase(session -> new ShopOrderRows(session).where(due))) {
+        for (ShopOrder order : unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session).where(due))) {
             Optional<List<RouteFault>> refusals = submissions.decided(order.submissions());
             if (refusals.isEmpty()) {
                 waits = true;
@@ -82,8 +82,8 @@ public class SendingLinks {
         String id = route.receiptId("sale/" + order.id());
         boolean mended = state == ShopOrder.State.LINKED && receipts.find(id).isPresent();
         unitOfWork.inOwnDatabase(session -> {
-            new RouteRows(session).lock(route.id());
-            ShopOrderRows rows = new ShopOrderRows(session);
+            new RouteRepository(session).lock(route.id());
+            ShopOrderRepository rows = new ShopOrderRepository(session);
             rows.change(order.id(), state, faults);
             if (state == ShopOrder.State.SOLD) {
                 rows.postpone(order.id(), RoutePauses.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));

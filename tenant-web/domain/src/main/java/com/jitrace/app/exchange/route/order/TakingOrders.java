@@ -6,7 +6,7 @@ import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.SkuContent;
 import com.jitrace.app.exchange.route.goods.ProductLookup;
 import com.jitrace.app.geo.Cities;
@@ -85,12 +85,12 @@ public class TakingOrders {
         }
         List<ShopOrder.OrderedProduct> products = List.copyOf(byGtin.values());
         return unitOfWork.inOwnDatabase(session -> {
-            new RouteRows(session).lock(route.id());
+            new RouteRepository(session).lock(route.id());
             Optional<RouteReceipt> newer = newer(session, document, order);
             if (newer.isPresent()) {
                 return newer.get();
             }
-            ShopOrderRows rows = new ShopOrderRows(session);
+            ShopOrderRepository rows = new ShopOrderRepository(session);
             Optional<ShopOrder> known = rows.find(document.id());
             DocumentOutcome outcome = judge(known, order, products, leftOut);
             if (outcome.state() == DocumentOutcome.State.ACCEPTED
@@ -105,7 +105,7 @@ public class TakingOrders {
     public RouteReceipt queue(
             OrganisationId organisation, Route route, RouteDocument document, TradeDocument.Order order) {
         return unitOfWork.inDatabaseOf(organisation, session -> {
-            new RouteRows(session).lock(route.id());
+            new RouteRepository(session).lock(route.id());
             return newer(session, document, order).orElseGet(() -> receipts.queue(session, route, document));
         });
     }

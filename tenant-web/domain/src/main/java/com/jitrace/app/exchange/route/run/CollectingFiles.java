@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RoutePauses;
 import com.jitrace.app.exchange.route.RoutePlace;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.intake.FileIntake;
 import com.jitrace.app.exchange.route.transport.FilePlaces;
 import com.jitrace.app.exchange.route.transport.RouteFiles;
@@ -123,7 +123,7 @@ class CollectingFiles {
         }
         if (!firstSeen.keySet().equals(before.keySet())) {
             unitOfWork.inOwnDatabase(session -> {
-                new RouteRows(session).keepProgress(route, RouteJson.write(firstSeen));
+                new RouteRepository(session).keepProgress(route, RouteJson.write(firstSeen));
                 return true;
             });
         }

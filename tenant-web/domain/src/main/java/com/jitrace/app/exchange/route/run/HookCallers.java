@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.route.run;
 import com.jitrace.app.exchange.route.ConnectorCalls;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RoutePlace;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.RouteSecrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,7 +41,7 @@ class HookCallers {
         return organisations
                 .find(organisation)
                 .filter(found -> !organisations.hasEnded(organisation))
-                .flatMap(found -> databases.read(organisation, session -> new RouteRows(session).find(routeId)))
+                .flatMap(found -> databases.read(organisation, session -> new RouteRepository(session).find(routeId)))
                 .filter(route -> route.place() == RoutePlace.HOOK)
                 .map(route -> secrets.open(organisation, route))
                 .filter(route -> isProven(route, headers, body));

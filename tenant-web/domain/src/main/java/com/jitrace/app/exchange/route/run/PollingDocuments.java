@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.route.run;
 
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteJson;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
 import com.jitrace.app.exchange.route.transport.RouteRequests;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -32,7 +32,7 @@ class PollingDocuments {
         page.documents().forEach(document -> documents.take(route, document, ""));
         PollProgress next = progress.after(page, askedAt);
         return unitOfWork.inOwnDatabase(session -> {
-            new RouteRows(session).keepProgress(route, RouteJson.write(next));
+            new RouteRepository(session).keepProgress(route, RouteJson.write(next));
             return next.offset() > 0;
         });
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.exchange.route.RouteFailure;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RoutePauses;
 import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
 import com.jitrace.app.organisation.background.Turn;
@@ -46,7 +46,7 @@ class RunningRoutes implements BackgroundWork {
     @Override
     public NextTurn takeTurn(Turn turn) {
         Optional<Route> due =
-                databases.of(turn.organisation(), session -> new RouteRows(session).takeDue(clock.millis()));
+                databases.of(turn.organisation(), session -> new RouteRepository(session).takeDue(clock.millis()));
         due.ifPresent(route -> run(turn, route));
         return NextTurn.atOnceIf(due.isPresent());
     }
@@ -82,7 +82,7 @@ class RunningRoutes implements BackgroundWork {
 
     private void end(OrganisationId organisation, Route route, long nextAt, List<RouteFault> faults) {
         databases.of(organisation, session -> {
-            new RouteRows(session).giveBack(route, clock.millis(), nextAt, faults);
+            new RouteRepository(session).giveBack(route, clock.millis(), nextAt, faults);
             if (!faults.isEmpty() && route.state().failures() + 1 == RoutePauses.FAILURES_REPORTED_AT) {
                 receipts.report(session, route, "", faults);
             }

@@ -4,13 +4,13 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.unit.UnitLabels;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Units;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -36,15 +36,15 @@ public class LabellingUnits {
 
     private final UnitOfWork unitOfWork;
     private final SelectionResolver resolver;
-    private final UnitLabels labels;
+    private final UnitLabelRepository unitLabelRepository;
     private final UnitDescriptions descriptions;
 
     @Inject
     LabellingUnits(
-            UnitOfWork unitOfWork, SelectionResolver resolver, UnitLabels labels, UnitDescriptions descriptions) {
+            UnitOfWork unitOfWork, SelectionResolver resolver, UnitLabelRepository unitLabelRepository, UnitDescriptions descriptions) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
-        this.labels = labels;
+        this.unitLabelRepository = unitLabelRepository;
         this.descriptions = descriptions;
     }
 
@@ -69,7 +69,7 @@ public class LabellingUnits {
                 .limit(rowsMax)
                 .flatMap(unit -> describe(
                         unit,
-                        read(session -> Pieces.of(new Units(session)
+                        read(session -> Pieces.of(new UnitRepository(session)
                                 .contents(unit).stream()
                                         .map(row -> new Pieces.Stretch(
                                                 row.ref(), row.run().span()))
@@ -123,7 +123,7 @@ public class LabellingUnits {
         return pieces.isEmpty()
                 ? Optional.empty()
                 : Optional.of(descriptions.describe(
-                        read(session -> labels.sscc(session, unit)).orElse(unit), pieces));
+                        read(session -> unitLabelRepository.sscc(session, unit)).orElse(unit), pieces));
     }
 
     private <T> T read(Function<Session, T> queries) {

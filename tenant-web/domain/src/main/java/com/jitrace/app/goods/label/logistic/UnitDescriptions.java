@@ -8,7 +8,7 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -28,13 +28,13 @@ class UnitDescriptions {
 
     private final Databases databases;
     private final CodeLookup codeLookup;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    UnitDescriptions(Databases databases, CodeLookup codeLookup, ReadModel model) {
+    UnitDescriptions(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     /** @param pieces at least one; all goods in a unit are of one brand */
@@ -53,7 +53,7 @@ class UnitDescriptions {
             String product = session.find(Product.class, batch.productId()).name();
             Run.Span span = stretch.span();
             for (Run run : Run.within(
-                    model.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())) {
+                    readModelQueries.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())) {
                 PrintedLot lot = Optional.of(run.state().lot())
                         .filter(id -> !id.isEmpty())
                         .map(id -> session.find(ProductionLot.class, id))

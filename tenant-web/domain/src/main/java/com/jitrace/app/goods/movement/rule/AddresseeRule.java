@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,14 +20,14 @@ import java.util.List;
 class AddresseeRule implements MovementRule {
 
     private final FreshReads reads;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final Partnerships partnerships;
     private final Clock clock;
 
     @Inject
-    AddresseeRule(FreshReads reads, ReadModel model, Partnerships partnerships, Clock clock) {
+    AddresseeRule(FreshReads reads, ReadModelQueries readModelQueries, Partnerships partnerships, Clock clock) {
         this.reads = reads;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.partnerships = partnerships;
         this.clock = clock;
     }
@@ -51,7 +51,7 @@ class AddresseeRule implements MovementRule {
                         .confirmed(
                                 brand,
                                 session ->
-                                        mayReceive(model.authorisationsOf(session, to)) ? List.<Refusal>of() : refused)
+                                        mayReceive(readModelQueries.authorisationsOf(session, to)) ? List.<Refusal>of() : refused)
                         .stream())
                 .toList();
     }

@@ -88,7 +88,7 @@ class ExpiryRule implements MovementRule {
                         share.items().stream().map(BatchItems::batch).toList())
                 .texts(session);
         return days.stream()
-                .flatMap(expiry -> RunsOfShares.releasedWhere(
+                .flatMap(expiry -> ShareRunQueries.releasedWhere(
                                 session,
                                 List.of(share),
                                 Sql.of("r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)", expiry))

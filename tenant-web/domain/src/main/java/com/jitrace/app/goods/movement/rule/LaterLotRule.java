@@ -45,7 +45,7 @@ class LaterLotRule implements MovementRule {
     }
 
     private static Stream<BlockedGoods> blocked(Session session, Movement movement, BlockReason why, String condition) {
-        return RunsOfShares.where(session, movement.shares(), Sql.of(condition)).stream()
+        return ShareRunQueries.where(session, movement.shares(), Sql.of(condition)).stream()
                 .map(goods -> BlockedGoods.of(why, goods, ""));
     }
 }

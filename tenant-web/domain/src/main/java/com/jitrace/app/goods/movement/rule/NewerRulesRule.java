@@ -7,7 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,13 +20,13 @@ import java.util.Set;
 class NewerRulesRule implements MovementRule {
     private final ChainRules rules;
     private final Databases databases;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
-    NewerRulesRule(ChainRules rules, Databases databases, ReadModel model) {
+    NewerRulesRule(ChainRules rules, Databases databases, ReadModelQueries readModelQueries) {
         this.rules = rules;
         this.databases = databases;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
     }
 
     @Override
@@ -51,7 +51,7 @@ class NewerRulesRule implements MovementRule {
                 .of(
                         self,
                         session ->
-                                model.state(session, item.batch(), item.ranges().last()))
+                                readModelQueries.state(session, item.batch(), item.ranges().last()))
                 .status()
                 .equals(ItemState.SOLD);
         return sold ? List.of(new Refusal("", "assembly.repair-too-early")) : List.of();

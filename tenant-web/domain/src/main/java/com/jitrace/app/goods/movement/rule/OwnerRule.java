@@ -28,6 +28,6 @@ class OwnerRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.of(self, session -> OwnedPieces.among(session, movement.shares())));
+        return BlockedGoods.refusals(databases.of(self, session -> OwnedPieceQueries.among(session, movement.shares())));
     }
 }

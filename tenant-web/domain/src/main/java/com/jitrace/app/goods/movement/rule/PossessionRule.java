@@ -12,7 +12,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -72,7 +72,7 @@ class PossessionRule implements MovementRule {
 
     /** The custodian of a sold item is its seller. */
     private static List<BlockedGoods> ofOthers(Session session, String party, Pieces named, Set<String> guessable) {
-        RunBuffer certified = new RunBuffer(session, RunTable.READ_MODEL);
+        RunBuffer certified = new RunBuffer(session, RunQueries.READ_MODEL);
         certified.preload(named.items());
         Pieces own = Pieces.of(named.stretches().stream()
                 .flatMap(some -> certified.within(some.ref(), some.span()).stream()

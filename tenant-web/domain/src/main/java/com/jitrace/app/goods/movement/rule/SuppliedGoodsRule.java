@@ -7,7 +7,7 @@ import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.Run;
@@ -50,7 +50,7 @@ class SuppliedGoodsRule implements MovementRule {
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return Pieces.of(
                         items.batch(),
-                        databases.read(brand, session -> new SupplyLinks(session).supplied(items.batch(), span)))
+                        databases.read(brand, session -> new SupplyLinkQueries(session).supplied(items.batch(), span)))
                 .and(Pieces.ofItems(List.of(items)));
     }
 }

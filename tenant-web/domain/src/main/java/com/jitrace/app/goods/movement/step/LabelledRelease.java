@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.step;
 
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.Refusal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -22,7 +22,7 @@ public final class LabelledRelease {
                 label.lot(),
                 new LotDays(day(label.made(), faults), day(label.expires(), faults), day(label.bestBefore(), faults)));
         stated.lot()
-                .filter(lot -> printed.lot().isPresent() && !Lots.tidy(lot).equalsIgnoreCase(Lots.tidy(label.lot())))
+                .filter(lot -> printed.lot().isPresent() && !LotRepository.tidy(lot).equalsIgnoreCase(LotRepository.tidy(label.lot())))
                 .ifPresent(lot ->
                         faults.accept(new Refusal("", "capture.label-other-lot").withArguments(label.lot(), lot)));
         Optional<String> lot = stated.lot().or(printed::lot);

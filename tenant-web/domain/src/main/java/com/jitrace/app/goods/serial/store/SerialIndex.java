@@ -3,7 +3,7 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.goods.supplied.SupplyLinks;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -12,10 +12,10 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,7 +41,7 @@ public class SerialIndex {
     private final Databases databases;
     private final Organisations organisations;
     private final SerialTexts texts;
-    private final ReadModel model;
+    private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final Clock clock;
 
@@ -50,13 +50,13 @@ public class SerialIndex {
             Databases databases,
             Organisations organisations,
             SerialTexts texts,
-            ReadModel model,
+            ReadModelQueries readModelQueries,
             QueryCache cache,
             Clock clock) {
         this.databases = databases;
         this.organisations = organisations;
         this.texts = texts;
-        this.model = model;
+        this.readModelQueries = readModelQueries;
         this.cache = cache;
         this.clock = clock;
     }
@@ -67,7 +67,7 @@ public class SerialIndex {
                 session,
                 ADOPTION,
                 List.of(ref),
-                () -> new AdoptionRows(session).find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
+                () -> new SerialAdoptionRepository(session).find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
     }
 
     /** For anybody. The item's block is read along, because its verdict needs it next. */
@@ -79,7 +79,7 @@ public class SerialIndex {
                                         "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
                                         SerialSecret.BLOCK_SERIALS,
                                         secret.hasher().apply(serial.text()),
-                                        IndexRows.scope(serial))
+                                        SerialIndexRepository.scope(serial))
                                 .first(
                                         session,
                                         row -> Map.entry(
@@ -117,7 +117,7 @@ public class SerialIndex {
         Map<PrintedSerial, List<AdoptedItem>> exact = new HashMap<>();
         for (Party party :
                 serials.isEmpty() ? List.<Party>of() : organisations.parties(self, PartyScope.NOT_DECLINED)) {
-            for (IndexRows.Bound one : visible(party, serials)) {
+            for (SerialIndexRepository.Bound one : visible(party, serials)) {
                 AdoptedItem item = new AdoptedItem(party.tenant(), one.ref(), one.index());
                 exact.computeIfAbsent(one.serial(), first -> new ArrayList<>()).add(item);
             }
@@ -196,11 +196,11 @@ public class SerialIndex {
     /** Whether this organisation has supplied the item, and its maker has voided that. */
     public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
         List<String> parties = organisations.partyIds(self);
-        return databases.read(maker, session -> new SupplyLinks(session).isVoided(parties, ref, index));
+        return databases.read(maker, session -> new SupplyLinkQueries(session).isVoided(parties, ref, index));
     }
 
     private ItemState state(OrganisationId reader, AdoptedItem item) {
-        return databases.read(reader, session -> model.state(session, item.ref(), item.index()));
+        return databases.read(reader, session -> readModelQueries.state(session, item.ref(), item.index()));
     }
 
     /** False if no code of this brand's batch can be a serial of another brand that the organisation works for. */
@@ -209,36 +209,36 @@ public class SerialIndex {
                         brand,
                         session -> cache.get(
                                 session,
-                                SupplyLinks.ANY,
+                                SupplyLinkQueries.ANY,
                                 List.of(ref),
-                                () -> Sql.of("SELECT ?", SupplyLinks.anyOf(ref)).number(session) == 1))
+                                () -> Sql.of("SELECT ?", SupplyLinkQueries.anyOf(ref)).number(session) == 1))
                 && organisations.parties(self, PartyScope.NOT_DECLINED).stream()
                         .anyMatch(party -> !party.tenant().equals(brand));
     }
 
     /** A guessable serial shows no possession. So a partner finds only items that it held or was sent, or is to make. */
-    private List<IndexRows.Bound> visible(Party party, Set<PrintedSerial> serials) {
+    private List<SerialIndexRepository.Bound> visible(Party party, Set<PrintedSerial> serials) {
         OrganisationId brand = party.tenant();
-        List<IndexRows.Bound> all = databases
+        List<SerialIndexRepository.Bound> all = databases
                 .read(
                         brand,
                         session -> texts.secret(session, brand)
-                                .map(secret -> new IndexRows(session).find(secret, serials))
+                                .map(secret -> new SerialIndexRepository(session).find(secret, serials))
                                 .orElse(List.of()))
                 .stream()
-                .filter(IndexRows.Bound::isSent)
+                .filter(SerialIndexRepository.Bound::isSent)
                 .toList();
-        if (brand.equals(party.organisation()) || all.stream().noneMatch(IndexRows.Bound::guessable)) {
+        if (brand.equals(party.organisation()) || all.stream().noneMatch(SerialIndexRepository.Bound::guessable)) {
             return all;
         }
-        Set<IndexRows.Bound> hidden = databases.read(
+        Set<SerialIndexRepository.Bound> hidden = databases.read(
                 party.organisation(),
                 session -> withStatus(
-                        session, all.stream().filter(IndexRows.Bound::guessable).toList(), ""));
-        Set<IndexRows.Bound> toMake = hidden.isEmpty()
+                        session, all.stream().filter(SerialIndexRepository.Bound::guessable).toList(), ""));
+        Set<SerialIndexRepository.Bound> toMake = hidden.isEmpty()
                 ? Set.of()
                 : databases.read(brand, session -> {
-                    Makers makers = new Makers(model.authorisations(session), clock.millis());
+                    Makers makers = new Makers(readModelQueries.authorisations(session), clock.millis());
                     return withStatus(
                             session,
                             hidden.stream()
@@ -255,11 +255,11 @@ public class SerialIndex {
                 .toList();
     }
 
-    private static Set<IndexRows.Bound> withStatus(Session session, List<IndexRows.Bound> items, String status) {
-        RunBuffer runs = new RunBuffer(session, RunTable.READ_MODEL);
-        Function<IndexRows.Bound, Run.Span> span = one -> new Run.Span(one.index(), one.index());
+    private static Set<SerialIndexRepository.Bound> withStatus(Session session, List<SerialIndexRepository.Bound> items, String status) {
+        RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
+        Function<SerialIndexRepository.Bound, Run.Span> span = one -> new Run.Span(one.index(), one.index());
         items.stream()
-                .collect(Collectors.groupingBy(IndexRows.Bound::ref, Collectors.mapping(span, Collectors.toList())))
+                .collect(Collectors.groupingBy(SerialIndexRepository.Bound::ref, Collectors.mapping(span, Collectors.toList())))
                 .forEach(runs::preload);
         return items.stream()
                 .filter(one -> runs.within(one.ref(), span.apply(one))

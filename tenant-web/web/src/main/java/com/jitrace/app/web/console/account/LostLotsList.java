@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.restore.LostLots;
-import com.jitrace.app.sync.release.UnnamedLots;
+import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -31,17 +31,17 @@ public class LostLotsList implements WorkWaiting {
 
     private final LostLots lostLots;
     private final RestorePage page;
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
     private boolean cutOff;
 
     @Inject
-    LostLotsList(LostLots lostLots, RestorePage page, KnownNames names, CurrentUser user, Shell shell) {
+    LostLotsList(LostLots lostLots, RestorePage page, GoodsNameQueries goodsNameQueries, CurrentUser user, Shell shell) {
         this.lostLots = lostLots;
         this.page = page;
-        this.names = names;
+        this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.shell = shell;
     }
@@ -55,7 +55,7 @@ public class LostLotsList implements WorkWaiting {
 
     public List<Row> rows() {
         if (rows == null) {
-            List<UnnamedLots.Range> ranges = concerns(user.required()) ? lostLots.ranges() : List.of();
+            List<UnnamedLotQueries.Range> ranges = concerns(user.required()) ? lostLots.ranges() : List.of();
             cutOff = ranges.size() == LostLots.RANGES_MAX;
             rows = ranges.isEmpty() ? List.of() : withProducts(ranges);
         }
@@ -79,17 +79,17 @@ public class LostLotsList implements WorkWaiting {
         return who.has(Role.BRAND_ADMIN) && !page.restores().isEmpty();
     }
 
-    private List<Row> withProducts(List<UnnamedLots.Range> ranges) {
-        Map<String, KnownNames.BatchProduct> products = names.products(
-                ranges.stream().map(UnnamedLots.Range::ref).distinct().toList());
+    private List<Row> withProducts(List<UnnamedLotQueries.Range> ranges) {
+        Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(
+                ranges.stream().map(UnnamedLotQueries.Range::ref).distinct().toList());
         return ranges.stream()
-                .collect(Collectors.groupingBy(UnnamedLots.Range::lotId, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(UnnamedLotQueries.Range::lotId, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(lot -> new Row(
                         lot.getFirst().lotId(),
                         Optional.ofNullable(products.get(lot.getFirst().ref()))
-                                .map(KnownNames.BatchProduct::name)
+                                .map(GoodsNameQueries.BatchProduct::name)
                                 .orElse(""),
                         inWords(lot),
                         lot.getFirst().lotRecalled()))
@@ -97,7 +97,7 @@ public class LostLotsList implements WorkWaiting {
     }
 
     /** A recalled lot shows all its ranges, because the brand needs them to repeat the recall. */
-    private String inWords(List<UnnamedLots.Range> ranges) {
+    private String inWords(List<UnnamedLotQueries.Range> ranges) {
         int shown = ranges.getFirst().lotRecalled() ? ranges.size() : RANGES_SHOWN_MAX;
         return ranges.stream()
                 .limit(shown)

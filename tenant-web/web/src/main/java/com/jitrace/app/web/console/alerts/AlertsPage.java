@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -61,26 +61,26 @@ public class AlertsPage {
         }
     }
 
-    private final ListingAlerts listing;
+    private final AlertQueries alertQueries;
     private final Accounts accounts;
     private final Here here;
     private final Shell shell;
     private final Map<String, String> assignees = new HashMap<>();
     private @Nullable List<AlertLine> first;
-    private ListingAlerts.@Nullable OpenAlerts open;
+    private AlertQueries.@Nullable OpenAlerts open;
     private final WebSettings settings;
 
     @Inject
-    AlertsPage(ListingAlerts listing, Accounts accounts, Here here, Shell shell, WebSettings settings) {
+    AlertsPage(AlertQueries alertQueries, Accounts accounts, Here here, Shell shell, WebSettings settings) {
         this.settings = settings;
-        this.listing = listing;
+        this.alertQueries = alertQueries;
         this.accounts = accounts;
         this.here = here;
         this.shell = shell;
     }
 
     public RowSource<AlertLine> rows() {
-        return query -> listing.page(filter(), query).map(this::line);
+        return query -> alertQueries.page(filter(), query).map(this::line);
     }
 
     AlertFilter filter() {
@@ -107,16 +107,16 @@ public class AlertsPage {
     /** The strongest open alerts. */
     public List<AlertLine> first() {
         if (first == null) {
-            first = listing.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream()
+            first = alertQueries.list(AlertFilter.OPEN, 0, ON_OVERVIEW_MAX).stream()
                     .map(this::line)
                     .toList();
         }
         return first;
     }
 
-    public ListingAlerts.OpenAlerts open() {
+    public AlertQueries.OpenAlerts open() {
         if (open == null) {
-            open = listing.read();
+            open = alertQueries.read();
         }
         return open;
     }
@@ -141,7 +141,7 @@ public class AlertsPage {
     }
 
     public List<FilterOption> partners() {
-        return listing.all().stream()
+        return alertQueries.all().stream()
                 .map(partner -> new FilterOption(partner.party(), partner.name()))
                 .toList();
     }

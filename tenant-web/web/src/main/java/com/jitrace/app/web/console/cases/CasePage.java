@@ -4,7 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.channel.casework.CaseEntry;
@@ -117,14 +117,14 @@ public class CasePage {
 
     public CaseItems items() {
         if (items == null) {
-            items = cases.of(id(), CaseFacts::items).orElseThrow();
+            items = cases.of(id(), CaseFactQueries::items).orElseThrow();
         }
         return items;
     }
 
     public List<DayChecks> checks() {
         if (checks == null) {
-            checks = cases.of(id(), CaseFacts::checks).orElseThrow();
+            checks = cases.of(id(), CaseFactQueries::checks).orElseThrow();
         }
         return checks;
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.packing.PackingIntoCases;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
@@ -24,7 +24,7 @@ public class CasesPage {
     private final PackingIntoCases packing;
     private final MovementOutcome outcome;
     private final Shell shell;
-    private final ListingProducts listing;
+    private final ProductListQueries productListQueries;
     private @Nullable List<FilterOption> orders;
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
@@ -33,8 +33,8 @@ public class CasesPage {
     private boolean pallet = true;
 
     @Inject
-    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell, ListingProducts listing) {
-        this.listing = listing;
+    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell, ProductListQueries productListQueries) {
+        this.productListQueries = productListQueries;
         this.packing = packing;
         this.outcome = outcome;
         this.shell = shell;
@@ -58,8 +58,8 @@ public class CasesPage {
     /** The orders for choosing, with their items that are not released. */
     public List<FilterOption> orders() {
         if (orders == null) {
-            Map<String, ListingProducts.Unreleased> free = listing.unreleased();
-            orders = listing.certifiedOrders().stream()
+            Map<String, ProductListQueries.Unreleased> free = productListQueries.unreleased();
+            orders = productListQueries.certifiedOrders().stream()
                     .map(one -> new FilterOption(
                             one.ref(), one.ref() + " · " + one.product() + " · " + words(free.get(one.ref()))))
                     .toList();
@@ -67,7 +67,7 @@ public class CasesPage {
         return orders;
     }
 
-    private String words(ListingProducts.@Nullable Unreleased free) {
+    private String words(ProductListQueries.@Nullable Unreleased free) {
         return free == null
                 ? shell.say("cases.none-free")
                 : shell.say("cases.free", Numbers.of(free.first(), free.last()), free.others());

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeBatch;
-import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.web.console.layout.Shell;
@@ -16,16 +16,16 @@ import java.util.Objects;
 /** Puts orders of codes into words: their product, their state, and what to do about a failure. */
 @RequestScoped
 public class CodeOrderRows {
-    private final ListingProducts listing;
-    private final KnownNames names;
+    private final ProductListQueries productListQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final Submissions submissions;
     private final Jobs jobs;
     private final Shell shell;
 
     @Inject
-    CodeOrderRows(ListingProducts listing, KnownNames names, Submissions submissions, Jobs jobs, Shell shell) {
-        this.listing = listing;
-        this.names = names;
+    CodeOrderRows(ProductListQueries productListQueries, GoodsNameQueries goodsNameQueries, Submissions submissions, Jobs jobs, Shell shell) {
+        this.productListQueries = productListQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.submissions = submissions;
         this.jobs = jobs;
         this.shell = shell;
@@ -55,8 +55,8 @@ public class CodeOrderRows {
 
     List<Row> of(List<CodeBatch> batches) {
         List<String> refs = batches.stream().map(CodeBatch::ref).toList();
-        Map<String, KnownNames.BatchProduct> products = names.products(refs);
-        List<String> certified = listing.certified(refs);
+        Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(refs);
+        List<String> certified = productListQueries.certified(refs);
         return batches.stream()
                 .map(batch -> row(
                         batch,

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CodesPage {
     private final OrderingCodes ordering;
-    private final ListingProducts listing;
+    private final ProductListQueries productListQueries;
     private final Shell shell;
     private final Here here;
     private final CodeOrderRows orderRows;
@@ -30,9 +30,9 @@ public class CodesPage {
     private long left = -1;
 
     @Inject
-    CodesPage(OrderingCodes ordering, ListingProducts listing, Shell shell, Here here, CodeOrderRows orderRows) {
+    CodesPage(OrderingCodes ordering, ProductListQueries productListQueries, Shell shell, Here here, CodeOrderRows orderRows) {
         this.ordering = ordering;
-        this.listing = listing;
+        this.productListQueries = productListQueries;
         this.shell = shell;
         this.here = here;
         this.orderRows = orderRows;
@@ -64,7 +64,7 @@ public class CodesPage {
     }
 
     public RowSource<CodeOrderRows.Row> rows() {
-        return query -> listing.orders(here.text("product"), query).load(orderRows::of);
+        return query -> productListQueries.orders(here.text("product"), query).load(orderRows::of);
     }
 
     /** The order that the address names, if it is on the chain. */
@@ -81,7 +81,7 @@ public class CodesPage {
     /** How many items of the opened order have this status. */
     public long items(String status) {
         if (items == null) {
-            items = listing.itemsOf(here.text("batch"));
+            items = productListQueries.itemsOf(here.text("batch"));
         }
         return items.getOrDefault(status, 0L);
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.despatch.Despatch;
 import com.jitrace.app.goods.despatch.DespatchDifference;
-import com.jitrace.app.goods.despatch.ListingDespatches;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.goods.despatch.DespatchQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.web.console.layout.Here;
@@ -24,30 +24,30 @@ public class DespatchesPage {
     private static final int RANGES_SHOWN_MAX = 50;
 
     private @Nullable List<Despatch> chosen;
-    private final ListingDespatches listing;
-    private final KnownNames names;
+    private final DespatchQueries despatchQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Here here;
     private final Shell shell;
 
     @Inject
-    DespatchesPage(ListingDespatches listing, KnownNames names, CurrentUser user, Here here, Shell shell) {
-        this.listing = listing;
-        this.names = names;
+    DespatchesPage(DespatchQueries despatchQueries, GoodsNameQueries goodsNameQueries, CurrentUser user, Here here, Shell shell) {
+        this.despatchQueries = despatchQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.here = here;
         this.shell = shell;
     }
 
     public RowSource<Despatch> rows() {
-        return query -> here.text("id").isEmpty() ? listing.page(query) : ListRows.of(chosen(), query);
+        return query -> here.text("id").isEmpty() ? despatchQueries.page(query) : ListRows.of(chosen(), query);
     }
 
     public List<Despatch> chosen() {
         if (chosen == null) {
             chosen = here.text("id").isEmpty()
                     ? List.of()
-                    : listing.find(here.text("id")).stream().toList();
+                    : despatchQueries.find(here.text("id")).stream().toList();
         }
         return chosen;
     }
@@ -55,7 +55,7 @@ public class DespatchesPage {
     public String partner(Despatch despatch) {
         return shell.say(
                 despatch.byUs() ? "despatch.to" : "despatch.from",
-                names.parties().getOrDefault(despatch.partner(), shell.say("despatch.a-partner")));
+                goodsNameQueries.parties().getOrDefault(despatch.partner(), shell.say("despatch.a-partner")));
     }
 
     public String orders(Despatch despatch) {
@@ -89,7 +89,7 @@ public class DespatchesPage {
     /** A number that several despatches have would not name this one. */
     public String countAddress(Despatch despatch) {
         return "/console/incoming.xhtml?open=count&despatch="
-                + here.encoded(listing.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
+                + here.encoded(despatchQueries.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
     }
 
     public boolean hasSurplus(Despatch despatch) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -14,21 +14,21 @@ import java.util.List;
 class DespatchesWaiting implements WorkWaiting {
     private static final int SHOWN_MAX = 5;
 
-    private final ListingDespatches listing;
+    private final DespatchQueries despatchQueries;
     private final Shell shell;
 
     @Inject
-    DespatchesWaiting(ListingDespatches listing, Shell shell) {
-        this.listing = listing;
+    DespatchesWaiting(DespatchQueries despatchQueries, Shell shell) {
+        this.despatchQueries = despatchQueries;
         this.shell = shell;
     }
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        if (ListingDespatches.TRADERS.stream().noneMatch(who::has)) {
+        if (DespatchQueries.TRADERS.stream().noneMatch(who::has)) {
             return List.of();
         }
-        return listing.list("", true, 0).stream()
+        return despatchQueries.list("", true, 0).stream()
                 .limit(SHOWN_MAX)
                 .map(one -> new Todo(
                         shell.say("despatch.to-mend", one.name()), "/console/despatches.xhtml?id=" + one.id(), true))

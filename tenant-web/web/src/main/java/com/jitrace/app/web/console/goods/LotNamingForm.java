@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.RecordingMovements;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.selection.Selection;
@@ -29,7 +29,7 @@ public class LotNamingForm {
     public @Nullable String name() {
         Selection items =
                 codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
-        return outcome.tell("lots", Lots.ASSIGNMENT, movements.record(new NameLot(items, lot)));
+        return outcome.tell("lots", LotRepository.ASSIGNMENT, movements.record(new NameLot(items, lot)));
     }
 
     public RangeForm getRange() {

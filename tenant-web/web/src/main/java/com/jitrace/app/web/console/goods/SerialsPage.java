@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.adoption.ListingAdoptions;
+import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.PermittingSerials;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
@@ -30,15 +30,15 @@ public class SerialsPage {
     private String partnerSerials = "0";
     private boolean alone;
     private boolean random;
-    private final ListingAdoptions listing;
+    private final SerialAdoptionQueries serialAdoptionQueries;
     private final PermittingSerials permitting;
     private final CurrentUser user;
     private final Here here;
     private final Shell shell;
 
     @Inject
-    SerialsPage(ListingAdoptions listing, PermittingSerials permitting, CurrentUser user, Here here, Shell shell) {
-        this.listing = listing;
+    SerialsPage(SerialAdoptionQueries serialAdoptionQueries, PermittingSerials permitting, CurrentUser user, Here here, Shell shell) {
+        this.serialAdoptionQueries = serialAdoptionQueries;
         this.permitting = permitting;
         this.user = user;
         this.here = here;
@@ -49,14 +49,14 @@ public class SerialsPage {
         return user.required().has(Role.BRAND_ADMIN);
     }
 
-    public RowSource<ListingAdoptions.ListedAdoption> adoptions() {
-        return listing::page;
+    public RowSource<SerialAdoptionQueries.ListedAdoption> adoptions() {
+        return serialAdoptionQueries::page;
     }
 
     /** Whether the batch in the address has adopted serials, so that its items need no labels. */
     public boolean isBatchAdopted() {
         if (batchAdopted == null) {
-            batchAdopted = listing.has(here.text("batch"));
+            batchAdopted = serialAdoptionQueries.has(here.text("batch"));
         }
         return batchAdopted;
     }

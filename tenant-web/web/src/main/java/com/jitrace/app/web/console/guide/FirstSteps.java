@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.guide;
 
-import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.approval.ApprovingAlone;
 import com.jitrace.app.web.console.layout.Navigation;
 import jakarta.enterprise.context.RequestScoped;
@@ -18,17 +18,17 @@ public class FirstSteps {
     public record FirstStep(String name, boolean done, String address) {}
 
     private @Nullable List<FirstStep> steps;
-    private final ListingProducts products;
-    private final KnownNames names;
+    private final ProductListQueries productListQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final Navigation navigation;
     private final GuidePage guide;
     private final ApprovingAlone alone;
 
     @Inject
     FirstSteps(
-            ListingProducts products, KnownNames names, Navigation navigation, GuidePage guide, ApprovingAlone alone) {
-        this.products = products;
-        this.names = names;
+            ProductListQueries productListQueries, GoodsNameQueries goodsNameQueries, Navigation navigation, GuidePage guide, ApprovingAlone alone) {
+        this.productListQueries = productListQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.navigation = navigation;
         this.guide = guide;
         this.alone = alone;
@@ -45,7 +45,7 @@ public class FirstSteps {
 
     private List<FirstStep> ofBrand() {
         // a brand that has ordered codes without the guide knows its way
-        long orders = products.orderCount();
+        long orders = productListQueries.orderCount();
         boolean labelled = orders > 1 || (orders == 1 && !guide.isAt("LABELS") && !guide.isAt("RELEASE"));
         FirstStep label = new FirstStep("label", labelled, "/console/start.xhtml");
         return !navigation.allows("brand")
@@ -55,7 +55,7 @@ public class FirstSteps {
                         new FirstStep("colleague", !alone.isAlone(), "/console/team.xhtml"),
                         new FirstStep(
                                 "partner",
-                                names.parties().size() > names.ownParties().size(),
+                                goodsNameQueries.parties().size() > goodsNameQueries.ownParties().size(),
                                 "/console/partners.xhtml?open=admit"));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.guide;
 import com.jitrace.app.goods.firstlabel.FirstLabel;
 import com.jitrace.app.goods.firstlabel.ReadingFirstLabel;
 import com.jitrace.app.goods.firstlabel.ShowingFirstLabel;
-import com.jitrace.app.insight.numbers.SummingUp;
+import com.jitrace.app.insight.numbers.OverviewQueries;
 import com.jitrace.app.web.console.label.SvgAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -20,14 +20,14 @@ public class GuidePage {
     private @Nullable List<ShowingFirstLabel.ShownLabel> labels;
     private final ReadingFirstLabel reading;
     private final ShowingFirstLabel showing;
-    private final SummingUp sums;
+    private final OverviewQueries overviewQueries;
     private final Shell shell;
 
     @Inject
-    GuidePage(ReadingFirstLabel reading, ShowingFirstLabel showing, SummingUp sums, Shell shell) {
+    GuidePage(ReadingFirstLabel reading, ShowingFirstLabel showing, OverviewQueries overviewQueries, Shell shell) {
         this.reading = reading;
         this.showing = showing;
-        this.sums = sums;
+        this.overviewQueries = overviewQueries;
         this.shell = shell;
     }
 
@@ -65,6 +65,6 @@ public class GuidePage {
     }
 
     public boolean isScanned() {
-        return sums.checksOf(now().ref(), 0).checks() > 0;
+        return overviewQueries.checksOf(now().ref(), 0).checks() > 0;
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.industry;
 
-import com.jitrace.app.insight.industry.ListingFindings;
+import com.jitrace.app.insight.industry.PackFindingQueries;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,14 +11,14 @@ import jakarta.inject.Named;
 @RequestScoped
 public class FindingsPage {
 
-    private final ListingFindings findings;
+    private final PackFindingQueries packFindingQueries;
 
     @Inject
-    FindingsPage(ListingFindings findings) {
-        this.findings = findings;
+    FindingsPage(PackFindingQueries packFindingQueries) {
+        this.packFindingQueries = packFindingQueries;
     }
 
-    public RowSource<ListingFindings.StoredFinding> rows() {
-        return findings::page;
+    public RowSource<PackFindingQueries.StoredFinding> rows() {
+        return packFindingQueries::page;
     }
 }

@@ -4,8 +4,8 @@ import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.KnownLots;
-import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
@@ -21,18 +21,18 @@ import java.util.Set;
 /** Puts a page of the list of goods into words. */
 @RequestScoped
 public class GoodsLines {
-    private final ListingGoods listing;
+    private final GoodsListQueries goodsListQueries;
     private final CountingRecalled recalls;
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
     private final Phrases phrases;
     private final KnownLots knownLots;
 
     @Inject
-    GoodsLines(ListingGoods listing, CountingRecalled recalls, KnownNames names, Phrases phrases, KnownLots knownLots) {
+    GoodsLines(GoodsListQueries goodsListQueries, CountingRecalled recalls, GoodsNameQueries goodsNameQueries, Phrases phrases, KnownLots knownLots) {
         this.knownLots = knownLots;
-        this.listing = listing;
+        this.goodsListQueries = goodsListQueries;
         this.recalls = recalls;
-        this.names = names;
+        this.goodsNameQueries = goodsNameQueries;
         this.phrases = phrases;
     }
 
@@ -67,28 +67,28 @@ public class GoodsLines {
     }
 
     ListRows<GoodsLine> page(GoodsFilter filter, ListQuery query) {
-        return listing.list(filter, query).load(this::lines);
+        return goodsListQueries.list(filter, query).load(this::lines);
     }
 
     List<GoodsLine> oldest(GoodsFilter filter, int rowsMax) {
-        return lines(listing.oldest(filter, rowsMax));
+        return lines(goodsListQueries.oldest(filter, rowsMax));
     }
 
     private List<GoodsLine> lines(List<GoodsRow> rows) {
         List<GoodsGroup> groups = rows.stream().map(GoodsRow::group).toList();
-        Map<String, KnownNames.BatchProduct> products =
-                names.products(groups.stream().map(GoodsGroup::ref).toList());
+        Map<String, GoodsNameQueries.BatchProduct> products =
+                goodsNameQueries.products(groups.stream().map(GoodsGroup::ref).toList());
         Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
-        Map<GoodsGroup, List<String>> units = listing.arrivingIn(groups);
+        Map<GoodsGroup, List<String>> units = goodsListQueries.arrivingIn(groups);
         Map<GoodsGroup, Set<String>> lots = knownLots.among(groups, products);
         return rows.stream()
                 .map(row -> new GoodsLine(
                         row,
                         Optional.ofNullable(products.get(row.group().ref()))
-                                .map(KnownNames.BatchProduct::name)
+                                .map(GoodsNameQueries.BatchProduct::name)
                                 .orElse(row.group().ref()),
                         Optional.ofNullable(products.get(row.group().ref()))
-                                .map(KnownNames.BatchProduct::unit)
+                                .map(GoodsNameQueries.BatchProduct::unit)
                                 .orElse(""),
                         state(row),
                         acts(row),

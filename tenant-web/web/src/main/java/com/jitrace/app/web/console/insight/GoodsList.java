@@ -4,8 +4,8 @@ import com.ibm.icu.text.Collator;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.GoodsFilter;
-import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GoodsList {
-    private final ListingGoods listing;
-    private final KnownNames names;
+    private final GoodsListQueries goodsListQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final Here here;
     private final Shell shell;
     private final GoodsLines lines;
@@ -39,9 +39,9 @@ public class GoodsList {
     private long movable = -1;
 
     @Inject
-    GoodsList(ListingGoods listing, KnownNames names, Here here, Shell shell, GoodsLines lines) {
-        this.listing = listing;
-        this.names = names;
+    GoodsList(GoodsListQueries goodsListQueries, GoodsNameQueries goodsNameQueries, Here here, Shell shell, GoodsLines lines) {
+        this.goodsListQueries = goodsListQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.here = here;
         this.shell = shell;
         this.lines = lines;
@@ -76,7 +76,7 @@ public class GoodsList {
     /** The items on all pages that the person can act on. */
     public long movable() {
         if (movable < 0) {
-            movable = listing.movableItems(filter());
+            movable = goodsListQueries.movableItems(filter());
         }
         return movable;
     }
@@ -88,8 +88,8 @@ public class GoodsList {
         }
         Set<String> ticked = Set.copyOf(here.texts("row"));
         return here.text("all").isEmpty()
-                ? listing.chosen(ticked)
-                : listing.allBut(
+                ? goodsListQueries.chosen(ticked)
+                : goodsListQueries.allBut(
                         filter(),
                         here.number("all", 0),
                         here.texts("shown").stream()
@@ -107,10 +107,10 @@ public class GoodsList {
 
     public List<FilterOption> holders() {
         if (holders == null) {
-            List<String> own = names.ownParties();
+            List<String> own = goodsNameQueries.ownParties();
             holders = Stream.concat(
                             Stream.of(new FilterOption(GoodsFilter.SELF, shell.say("insight.you"))),
-                            names.parties().entrySet().stream()
+                            goodsNameQueries.parties().entrySet().stream()
                                     .filter(one -> !own.contains(one.getKey()))
                                     .map(one -> new FilterOption(one.getKey(), one.getValue())))
                     .toList();
@@ -121,7 +121,7 @@ public class GoodsList {
     /** The countries with goods, and the region in the address. */
     public List<FilterOption> places() {
         if (countries == null) {
-            countries = sorted(Stream.concat(listing.countries().stream(), Stream.of(here.text("place")))
+            countries = sorted(Stream.concat(goodsListQueries.countries().stream(), Stream.of(here.text("place")))
                     .filter(code -> !code.isEmpty())
                     .distinct()
                     .map(code -> new FilterOption(

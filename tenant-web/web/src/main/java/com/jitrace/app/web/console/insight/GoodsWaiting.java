@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.stock.GoodsFilter;
-import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.decision.Decision;
@@ -22,15 +22,15 @@ import java.util.List;
 class GoodsWaiting implements WorkWaiting {
     private static final Duration REFUSALS_SHOWN_FOR = Duration.ofDays(7);
 
-    private final ListingGoods goods;
+    private final GoodsListQueries goodsListQueries;
     private final CustomersPage customers;
     private final Navigation navigation;
     private final Clock clock;
     private final Shell shell;
 
     @Inject
-    GoodsWaiting(ListingGoods goods, CustomersPage customers, Navigation navigation, Clock clock, Shell shell) {
-        this.goods = goods;
+    GoodsWaiting(GoodsListQueries goodsListQueries, CustomersPage customers, Navigation navigation, Clock clock, Shell shell) {
+        this.goodsListQueries = goodsListQueries;
         this.customers = customers;
         this.navigation = navigation;
         this.clock = clock;
@@ -44,12 +44,12 @@ class GoodsWaiting implements WorkWaiting {
             add(
                     all,
                     "home.receive",
-                    goods.items(GoodsFilter.of(GoodsFilter.Stage.INCOMING)),
+                    goodsListQueries.items(GoodsFilter.of(GoodsFilter.Stage.INCOMING)),
                     "/console/incoming.xhtml");
             add(
                     all,
                     "home.late",
-                    goods.items(GoodsFilter.of(GoodsFilter.Stage.LATE)),
+                    goodsListQueries.items(GoodsFilter.of(GoodsFilter.Stage.LATE)),
                     "/console/goods.xhtml?state=late");
         }
         if (who.has(Role.SUPPLIER)) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.FollowingChanges;
-import com.jitrace.app.insight.numbers.SummingUp;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.numbers.ChangeMarkQueries;
+import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,36 +17,36 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class Highlights {
-    private final FollowingChanges changes;
-    private final SummingUp sums;
-    private final KnownNames names;
+    private final ChangeMarkQueries changeMarkQueries;
+    private final OverviewQueries overviewQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final Here here;
-    private final Map<String, KnownNames.BatchProduct> products = new HashMap<>();
-    private @Nullable List<FollowingChanges.Happening> newest;
-    private @Nullable List<SummingUp.CheckedItem> checked;
+    private final Map<String, GoodsNameQueries.BatchProduct> products = new HashMap<>();
+    private @Nullable List<ChangeMarkQueries.Happening> newest;
+    private @Nullable List<OverviewQueries.CheckedItem> checked;
 
     @Inject
-    Highlights(FollowingChanges changes, SummingUp sums, KnownNames names, Here here) {
-        this.changes = changes;
-        this.sums = sums;
-        this.names = names;
+    Highlights(ChangeMarkQueries changeMarkQueries, OverviewQueries overviewQueries, GoodsNameQueries goodsNameQueries, Here here) {
+        this.changeMarkQueries = changeMarkQueries;
+        this.overviewQueries = overviewQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.here = here;
     }
 
-    public List<FollowingChanges.Happening> newest() {
+    public List<ChangeMarkQueries.Happening> newest() {
         if (newest == null) {
-            newest = changes.newest();
-            products.putAll(names.products(
-                    newest.stream().map(FollowingChanges.Happening::ref).toList()));
+            newest = changeMarkQueries.newest();
+            products.putAll(goodsNameQueries.products(
+                    newest.stream().map(ChangeMarkQueries.Happening::ref).toList()));
         }
         return newest;
     }
 
-    public List<SummingUp.CheckedItem> oftenChecked() {
+    public List<OverviewQueries.CheckedItem> oftenChecked() {
         if (checked == null) {
-            checked = sums.oftenChecked(here.text("product"));
-            products.putAll(names.products(
-                    checked.stream().map(SummingUp.CheckedItem::ref).toList()));
+            checked = overviewQueries.oftenChecked(here.text("product"));
+            products.putAll(goodsNameQueries.products(
+                    checked.stream().map(OverviewQueries.CheckedItem::ref).toList()));
         }
         return checked;
     }
@@ -54,7 +54,7 @@ public class Highlights {
     /** The product of a batch in one of the two lists. */
     public String product(String ref) {
         return Optional.ofNullable(products.get(ref))
-                .map(KnownNames.BatchProduct::name)
+                .map(GoodsNameQueries.BatchProduct::name)
                 .orElse(ref);
     }
 }

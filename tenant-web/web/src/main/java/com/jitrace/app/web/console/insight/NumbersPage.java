@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.numbers.Figures;
-import com.jitrace.app.insight.numbers.SummingUp;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -42,7 +42,7 @@ public class NumbersPage {
         }
     }
 
-    private final SummingUp sums;
+    private final OverviewQueries overviewQueries;
     private final Phrases phrases;
     private final Here here;
     private final Shell shell;
@@ -50,8 +50,8 @@ public class NumbersPage {
     private @Nullable PlaceMap map;
 
     @Inject
-    NumbersPage(SummingUp sums, Phrases phrases, Here here, Shell shell) {
-        this.sums = sums;
+    NumbersPage(OverviewQueries overviewQueries, Phrases phrases, Here here, Shell shell) {
+        this.overviewQueries = overviewQueries;
         this.phrases = phrases;
         this.here = here;
         this.shell = shell;
@@ -146,18 +146,18 @@ public class NumbersPage {
     }
 
     private List<FigureLine> read(String by) {
-        SummingUp.Cut cut = new SummingUp.Cut(
+        OverviewQueries.Cut cut = new OverviewQueries.Cut(
                 days(), here.text(here.page().equals("product") ? "id" : "product"), here.text("place"));
         return switch (by) {
             case "product" ->
-                largestFirst(lines(sums.byProduct(cut), KnownNames.BatchProduct::id, KnownNames.BatchProduct::name));
-            case "partner" -> largestFirst(lines(sums.byHolder(cut), party -> party, phrases::party));
+                largestFirst(lines(overviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id, GoodsNameQueries.BatchProduct::name));
+            case "partner" -> largestFirst(lines(overviewQueries.byHolder(cut), party -> party, phrases::party));
             case "time" ->
-                lines(new TreeMap<>(sums.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
+                lines(new TreeMap<>(overviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
                         .toList();
             default ->
                 largestFirst(lines(
-                        sums.byRegion(cut),
+                        overviewQueries.byRegion(cut),
                         code -> code,
                         code -> code.isEmpty() ? shell.say("goods.no-place") : phrases.region(code)));
         };

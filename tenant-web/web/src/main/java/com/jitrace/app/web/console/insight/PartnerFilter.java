@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.list.SearchWords;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 public class PartnerFilter {
     private static final int OPTIONS_MAX = 50;
 
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
     private final Here here;
 
     @Inject
-    PartnerFilter(KnownNames names, Here here) {
-        this.names = names;
+    PartnerFilter(GoodsNameQueries goodsNameQueries, Here here) {
+        this.goodsNameQueries = goodsNameQueries;
         this.here = here;
     }
 
@@ -47,7 +47,7 @@ public class PartnerFilter {
         if (text.isEmpty()) {
             return options.stream();
         }
-        PartnerDirectory directory = names.directory();
+        PartnerDirectory directory = goodsNameQueries.directory();
         Map<String, FilterOption> byParty =
                 options.stream().collect(Collectors.toMap(FilterOption::value, one -> one, (first, again) -> first));
         SearchWords words = SearchWords.of(text);
@@ -57,7 +57,7 @@ public class PartnerFilter {
     }
 
     private FilterOption numbered(FilterOption option) {
-        return names.directory()
+        return goodsNameQueries.directory()
                 .find(option.value())
                 .map(entry ->
                         new FilterOption(entry.party(), entry.asAddressee().label()))

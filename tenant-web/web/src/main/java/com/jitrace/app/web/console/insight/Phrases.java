@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.web.console.layout.Shell;
@@ -30,13 +30,13 @@ public class Phrases {
     private static final int SSCC_DIGITS = 18;
     private static final int UNIT_NAME_CHARACTERS = 5;
 
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
     private final Clock clock;
     private final Shell shell;
 
     @Inject
-    Phrases(KnownNames names, Clock clock, Shell shell) {
-        this.names = names;
+    Phrases(GoodsNameQueries goodsNameQueries, Clock clock, Shell shell) {
+        this.goodsNameQueries = goodsNameQueries;
         this.clock = clock;
         this.shell = shell;
     }
@@ -45,12 +45,12 @@ public class Phrases {
     public String party(String id) {
         return id.isEmpty()
                 ? shell.organisation()
-                : names.party(id).orElseGet(() -> shell.say("insight.other-partner"));
+                : goodsNameQueries.party(id).orElseGet(() -> shell.say("insight.other-partner"));
     }
 
     /** The names of these batches' products, by the batch. */
     public Map<String, String> products(List<String> batches) {
-        return names.products(batches).entrySet().stream()
+        return goodsNameQueries.products(batches).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().name()));
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductDrafts;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,23 +19,23 @@ public class ProductList {
     /** Forms that offer more products or orders are made only when they are opened, so that the lists behind them stay fast. */
     private static final int CHOICES_AT_ONCE_MAX = 200;
 
-    private final ListingProducts listing;
+    private final ProductListQueries productListQueries;
     private final ProductDrafts kept;
-    private @Nullable List<ListingProducts.ProductName> names;
-    private @Nullable List<ListingProducts.OrderName> orders;
+    private @Nullable List<ProductListQueries.ProductName> names;
+    private @Nullable List<ProductListQueries.OrderName> orders;
     private @Nullable List<ProductDrafts.DraftName> drafts;
     private @Nullable Boolean many;
     private final Here here;
 
     @Inject
-    ProductList(ListingProducts listing, ProductDrafts kept, Here here) {
+    ProductList(ProductListQueries productListQueries, ProductDrafts kept, Here here) {
         this.here = here;
-        this.listing = listing;
+        this.productListQueries = productListQueries;
         this.kept = kept;
     }
 
-    public RowSource<ListingProducts.ProductRow> rows() {
-        return listing::products;
+    public RowSource<ProductListQueries.ProductRow> rows() {
+        return productListQueries::products;
     }
 
     /** The hash of a product's main picture, or "". */
@@ -50,15 +50,15 @@ public class ProductList {
         return drafts;
     }
 
-    public List<ListingProducts.ProductName> names() {
+    public List<ProductListQueries.ProductName> names() {
         if (names == null) {
-            names = listing.names();
+            names = productListQueries.names();
         }
         return names;
     }
 
     /** Those that were ticked in the list; else all, if one order takes so many, or those of the form that was sent. */
-    public List<ListingProducts.ProductName> orderable() {
+    public List<ProductListQueries.ProductName> orderable() {
         List<String> ticked = here.texts("ticked");
         return ticked.isEmpty() && names().size() <= CodeOrderImporter.ROWS_MAX
                 ? names()
@@ -68,16 +68,16 @@ public class ProductList {
                         .toList();
     }
 
-    public List<ListingProducts.OrderName> orders() {
+    public List<ProductListQueries.OrderName> orders() {
         if (orders == null) {
-            orders = listing.certifiedOrders();
+            orders = productListQueries.certifiedOrders();
         }
         return orders;
     }
 
     public boolean isMany() {
         if (many == null) {
-            many = Math.max(listing.productCount(), listing.orderCount()) > CHOICES_AT_ONCE_MAX;
+            many = Math.max(productListQueries.productCount(), productListQueries.orderCount()) > CHOICES_AT_ONCE_MAX;
         }
         return many;
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.search.Hit;
-import com.jitrace.app.insight.search.Searching;
+import com.jitrace.app.insight.search.SearchQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Navigation;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,21 +21,21 @@ public class SearchPage {
     /** A hit with the address of its page. */
     public record HitLink(Hit hit, String address) {}
 
-    private final Searching searching;
+    private final SearchQueries searchQueries;
     private final Navigation navigation;
     private final Here here;
     private @Nullable List<HitLink> hits;
 
     @Inject
-    SearchPage(Searching searching, Navigation navigation, Here here) {
-        this.searching = searching;
+    SearchPage(SearchQueries searchQueries, Navigation navigation, Here here) {
+        this.searchQueries = searchQueries;
         this.navigation = navigation;
         this.here = here;
     }
 
     public List<HitLink> hits() {
         if (hits == null) {
-            hits = searching.find(here.text("q")).stream()
+            hits = searchQueries.find(here.text("q")).stream()
                     .flatMap(hit -> address(hit).map(address -> new HitLink(hit, address)).stream())
                     .toList();
         }

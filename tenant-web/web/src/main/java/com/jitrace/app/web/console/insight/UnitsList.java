@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.stock.KnownNames;
-import com.jitrace.app.insight.stock.ListingUnits;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,25 +16,25 @@ import java.util.stream.Stream;
 @RequestScoped
 public class UnitsList {
     /** @param state released, incoming or way */
-    public record UnitLine(ListingUnits.UnitRow unit, String label, String products, long items, String state) {}
+    public record UnitLine(UnitListQueries.UnitRow unit, String label, String products, long items, String state) {}
 
-    private final ListingUnits listing;
-    private final KnownNames names;
+    private final UnitListQueries unitListQueries;
+    private final GoodsNameQueries goodsNameQueries;
     private final Phrases phrases;
 
     @Inject
-    UnitsList(ListingUnits listing, KnownNames names, Phrases phrases) {
-        this.listing = listing;
-        this.names = names;
+    UnitsList(UnitListQueries unitListQueries, GoodsNameQueries goodsNameQueries, Phrases phrases) {
+        this.unitListQueries = unitListQueries;
+        this.goodsNameQueries = goodsNameQueries;
         this.phrases = phrases;
     }
 
     public RowSource<UnitLine> rows() {
-        return query -> listing.page(query).load(this::lines);
+        return query -> unitListQueries.page(query).load(this::lines);
     }
 
-    private List<UnitLine> lines(List<ListingUnits.UnitRow> units) {
-        Map<String, KnownNames.BatchProduct> products = names.products(
+    private List<UnitLine> lines(List<UnitListQueries.UnitRow> units) {
+        Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(
                 units.stream().flatMap(unit -> unit.items().keySet().stream()).toList());
         return units.stream()
                 .map(unit -> new UnitLine(
@@ -42,7 +42,7 @@ public class UnitsList {
                         phrases.unit(unit.sscc().isEmpty() ? unit.id() : unit.sscc()),
                         phrases.some(unit.items().keySet().stream()
                                 .flatMap(ref -> Stream.ofNullable(products.get(ref)))
-                                .map(KnownNames.BatchProduct::name)
+                                .map(GoodsNameQueries.BatchProduct::name)
                                 .distinct()
                                 .sorted()
                                 .toList()),
@@ -54,6 +54,6 @@ public class UnitsList {
     }
 
     private String state(String addressee) {
-        return addressee.isEmpty() ? ItemState.RELEASED : names.ownParties().contains(addressee) ? "incoming" : "way";
+        return addressee.isEmpty() ? ItemState.RELEASED : goodsNameQueries.ownParties().contains(addressee) ? "incoming" : "way";
     }
 }

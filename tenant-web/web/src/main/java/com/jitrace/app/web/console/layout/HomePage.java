@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
@@ -26,11 +26,11 @@ public class HomePage {
     private final OpenTasks tasks;
     private @Nullable List<Notification> unseen;
     private @Nullable List<Todo> todo;
-    private final OwnTrade trade;
+    private final OwnTradeQueries ownTradeQueries;
 
     @Inject
-    HomePage(CurrentUser user, Notifications notifications, Shell shell, OpenTasks tasks, OwnTrade trade) {
-        this.trade = trade;
+    HomePage(CurrentUser user, Notifications notifications, Shell shell, OpenTasks tasks, OwnTradeQueries ownTradeQueries) {
+        this.ownTradeQueries = ownTradeQueries;
         this.user = user;
         this.notifications = notifications;
         this.shell = shell;
@@ -45,7 +45,7 @@ public class HomePage {
 
     /** A brand, or a contract manufacturer. */
     public boolean isReleasing() {
-        return isBrand() || trade.profile().releases();
+        return isBrand() || ownTradeQueries.profile().releases();
     }
 
     public boolean isMovingGoods() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.numbers.FollowingChanges;
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.numbers.ChangeMarkQueries;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.manual.ManualTopics;
 import com.jitrace.app.web.security.PageAccess;
@@ -47,24 +47,24 @@ public class Navigation {
     public record MenuLink(String page, String label, String icon, String pages, boolean current) {}
 
     private final CurrentUser user;
-    private final FollowingChanges changes;
+    private final ChangeMarkQueries changeMarkQueries;
     private final Here here;
     private final Shell shell;
-    private final OwnTrade trade;
+    private final OwnTradeQueries ownTradeQueries;
     private long jobs = -1;
     private @Nullable List<Menu.Section> sections;
 
     @Inject
-    Navigation(CurrentUser user, FollowingChanges changes, Here here, Shell shell, OwnTrade trade) {
-        this.trade = trade;
+    Navigation(CurrentUser user, ChangeMarkQueries changeMarkQueries, Here here, Shell shell, OwnTradeQueries ownTradeQueries) {
+        this.ownTradeQueries = ownTradeQueries;
         this.user = user;
-        this.changes = changes;
+        this.changeMarkQueries = changeMarkQueries;
         this.here = here;
         this.shell = shell;
     }
 
     public boolean hasParts() {
-        return trade.profile().parts();
+        return ownTradeQueries.profile().parts();
     }
 
     private Stream<Menu.Section> sections() {
@@ -72,7 +72,7 @@ public class Navigation {
             sections = Menu.at(
                     listPage(),
                     user.required(),
-                    Menu.isForParts(here.page()) ? trade.profile().withParts() : trade.profile());
+                    Menu.isForParts(here.page()) ? ownTradeQueries.profile().withParts() : ownTradeQueries.profile());
         }
         return sections.stream();
     }
@@ -107,7 +107,7 @@ public class Navigation {
     public record PageGroup(String label, List<String> pages) {}
 
     public List<PageGroup> withoutTabs() {
-        return Menu.withoutTabs(user.required(), trade.profile()).stream()
+        return Menu.withoutTabs(user.required(), ownTradeQueries.profile()).stream()
                 .map(one -> new PageGroup(shell.say("menu." + one.name()), one.pages()))
                 .toList();
     }
@@ -124,14 +124,14 @@ public class Navigation {
 
     public long jobs() {
         if (jobs < 0) {
-            jobs = changes.openJobs();
+            jobs = changeMarkQueries.openJobs();
         }
         return jobs;
     }
 
     /** What {@link PulseServlet} answers as long as this page is up to date. */
     public String stamp() {
-        return changes.stampWith(here.text("transport"));
+        return changeMarkQueries.stampWith(here.text("transport"));
     }
 
     /** The first letters of a name's first two words. */

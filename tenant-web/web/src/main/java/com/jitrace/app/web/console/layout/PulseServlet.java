@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.numbers.FollowingChanges;
+import com.jitrace.app.insight.numbers.ChangeMarkQueries;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -14,16 +14,16 @@ import java.util.Objects;
 public class PulseServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient FollowingChanges changes;
+    private final transient ChangeMarkQueries changeMarkQueries;
 
     @Inject
-    public PulseServlet(FollowingChanges changes) {
-        this.changes = changes;
+    public PulseServlet(ChangeMarkQueries changeMarkQueries) {
+        this.changeMarkQueries = changeMarkQueries;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String stamp = changes.stampWith(Objects.requireNonNullElse(request.getParameter("transport"), ""));
+        String stamp = changeMarkQueries.stampWith(Objects.requireNonNullElse(request.getParameter("transport"), ""));
         response.setContentType("text/plain; charset=utf-8");
         response.getWriter().write(stamp);
     }

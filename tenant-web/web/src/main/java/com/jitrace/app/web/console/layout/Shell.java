@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.text.ItemNumbers;
@@ -40,17 +40,17 @@ public class Shell {
 
     private final CurrentUser user;
     private final SigningIn desk;
-    private final OwnTrade trade;
+    private final OwnTradeQueries ownTradeQueries;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
     private @Nullable Texts texts;
     private String notice = "";
 
     @Inject
-    Shell(CurrentUser user, SigningIn desk, OwnTrade trade, WebSettings settings, PasskeySignIn passkeySignIn) {
+    Shell(CurrentUser user, SigningIn desk, OwnTradeQueries ownTradeQueries, WebSettings settings, PasskeySignIn passkeySignIn) {
         this.user = user;
         this.desk = desk;
-        this.trade = trade;
+        this.ownTradeQueries = ownTradeQueries;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
     }
@@ -174,7 +174,7 @@ public class Shell {
 
     /** The organisation's time zone. */
     public ZoneId zone() {
-        return trade.profile().zone();
+        return ownTradeQueries.profile().zone();
     }
 
     /** The nonce of PrimeFaces for the forms of open pages. Other pages read it from the view scope, which needs a session. */
@@ -205,7 +205,7 @@ public class Shell {
 
     /** Goes to the page that the signed-in person sees first. */
     public String start() {
-        return Menu.start(user.required(), trade.profile()) + "?faces-redirect=true";
+        return Menu.start(user.required(), ownTradeQueries.profile()) + "?faces-redirect=true";
     }
 
     @Nullable

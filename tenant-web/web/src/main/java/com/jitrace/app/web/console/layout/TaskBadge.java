@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.TwoPersons;
@@ -17,7 +17,7 @@ public class TaskBadge {
     private long count = -1;
 
     private final CurrentUser user;
-    private final ListingAlerts alerts;
+    private final AlertQueries alertQueries;
     private final TwoPersons persons;
     private final ReadingNotices notices;
     private final HandlingReports reports;
@@ -25,12 +25,12 @@ public class TaskBadge {
     @Inject
     TaskBadge(
             CurrentUser user,
-            ListingAlerts alerts,
+            AlertQueries alertQueries,
             TwoPersons persons,
             ReadingNotices notices,
             HandlingReports reports) {
         this.user = user;
-        this.alerts = alerts;
+        this.alertQueries = alertQueries;
         this.persons = persons;
         this.notices = notices;
         this.reports = reports;
@@ -38,7 +38,7 @@ public class TaskBadge {
 
     public long count() {
         if (count < 0) {
-            count = alerts.read().pressing()
+            count = alertQueries.read().pressing()
                     + persons.waitingFor(user.required()).size()
                     + notices.readOpenCount()
                     + reports.waiting();

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.line;
 
 import com.jitrace.app.goods.nfc.TaggingItems;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.form.Numbers;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 public class TagsPage {
     private final RangeForm range = new RangeForm();
     private final TaggingItems tagging;
-    private final ListingProducts listing;
+    private final ProductListQueries productListQueries;
     private final Shell shell;
     private final Here here;
 
     @Inject
-    TagsPage(TaggingItems tagging, ListingProducts listing, Shell shell, Here here) {
+    TagsPage(TaggingItems tagging, ProductListQueries productListQueries, Shell shell, Here here) {
         this.tagging = tagging;
-        this.listing = listing;
+        this.productListQueries = productListQueries;
         this.shell = shell;
         this.here = here;
     }
@@ -44,7 +44,7 @@ public class TagsPage {
     }
 
     public List<FilterOption> orders() {
-        return listing.certifiedOrders().stream()
+        return productListQueries.certifiedOrders().stream()
                 .map(one -> new FilterOption(one.ref(), one.ref() + " · " + one.product()))
                 .toList();
     }

@@ -6,7 +6,7 @@ import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.quality.QualityNotice;
 import com.jitrace.app.supply.quality.ReadingNotices;
 import com.jitrace.app.supply.quality.Severity;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.supply.receiving.WaitingScanService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -21,7 +21,7 @@ import java.util.List;
 class ManufacturerWaiting implements WorkWaiting {
     private static final String NOTICES = "/console/quality.xhtml";
 
-    private final ListingWaitingParts waitingParts;
+    private final WaitingPartQueries waitingPartQueries;
     private final OrderingParts orders;
     private final ReadingNotices notices;
     private final WaitingScanService waitingScans;
@@ -29,13 +29,13 @@ class ManufacturerWaiting implements WorkWaiting {
 
     @Inject
     ManufacturerWaiting(
-            ListingWaitingParts waitingParts,
+            WaitingPartQueries waitingPartQueries,
             OrderingParts orders,
             ReadingNotices notices,
             WaitingScanService waitingScans,
             Shell shell) {
         this.waitingScans = waitingScans;
-        this.waitingParts = waitingParts;
+        this.waitingPartQueries = waitingPartQueries;
         this.orders = orders;
         this.notices = notices;
         this.shell = shell;
@@ -46,7 +46,7 @@ class ManufacturerWaiting implements WorkWaiting {
         List<Todo> all = new ArrayList<>();
         boolean brand = who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER);
         if (brand || who.has(Role.CLERK)) {
-            add(all, "aside", waitingParts.count(), "/console/aside.xhtml", false);
+            add(all, "aside", waitingPartQueries.count(), "/console/aside.xhtml", false);
             add(all, "unrecorded", waitingScans.count(), "/console/aside.xhtml", false);
         }
         if (brand) {

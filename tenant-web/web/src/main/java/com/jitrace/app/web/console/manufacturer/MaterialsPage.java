@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.goods.lot.Lots;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AssemblingItems;
@@ -92,7 +92,7 @@ public class MaterialsPage {
     public @Nullable String bookOut() {
         boolean enough = assembling.stock().stream()
                 .anyMatch(one -> one.productId().equals(product)
-                        && one.label().equalsIgnoreCase(Lots.tidy(lot))
+                        && one.label().equalsIgnoreCase(LotRepository.tidy(lot))
                         && one.unit().read(amount).orElse(0L) <= one.quantity());
         return enough ? book(Stock.Flow.OUT) : shell.refuseAt("amount", shell.say("assembly.stock"));
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.supply.purchasing.RatingSuppliers;
+import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.web.console.layout.Here;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 public class SuppliersPage {
     private @Nullable List<SupplyFigures> rows;
 
-    private @Nullable List<RatingSuppliers.RefusedPiece> refused;
-    private final RatingSuppliers rating;
+    private @Nullable List<SupplierRatingQueries.RefusedPiece> refused;
+    private final SupplierRatingQueries supplierRatingQueries;
     private final Here here;
 
     @Inject
-    SuppliersPage(RatingSuppliers rating, Here here) {
+    SuppliersPage(SupplierRatingQueries supplierRatingQueries, Here here) {
         this.here = here;
-        this.rating = rating;
+        this.supplierRatingQueries = supplierRatingQueries;
     }
 
     public List<SupplyFigures> rows() {
         if (rows == null) {
-            rows = rating.all();
+            rows = supplierRatingQueries.all();
         }
         return rows;
     }
@@ -41,15 +41,15 @@ public class SuppliersPage {
                 .orElse("");
     }
 
-    public List<RatingSuppliers.RefusedPiece> refused() {
+    public List<SupplierRatingQueries.RefusedPiece> refused() {
         if (refused == null) {
-            refused = rating.refused(here.text("refused"));
+            refused = supplierRatingQueries.refused(here.text("refused"));
         }
         return refused;
     }
 
     public boolean isCut() {
-        return refused().size() == RatingSuppliers.REFUSED_PIECES_MAX;
+        return refused().size() == SupplierRatingQueries.REFUSED_PIECES_MAX;
     }
 
     public String score(SupplyFigures figures) {

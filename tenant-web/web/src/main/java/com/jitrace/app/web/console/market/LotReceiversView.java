@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.market;
 
-import com.jitrace.app.goods.arrival.ListingLotReceivers;
+import com.jitrace.app.goods.arrival.LotReceiverQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Navigation;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class LotReceiversView {
-    private @Nullable List<ListingLotReceivers.LotShipment> shipments;
+    private @Nullable List<LotReceiverQueries.LotShipment> shipments;
 
-    private final ListingLotReceivers receivers;
+    private final LotReceiverQueries lotReceiverQueries;
     private final Navigation navigation;
     private final Here here;
 
     @Inject
-    LotReceiversView(ListingLotReceivers receivers, Navigation navigation, Here here) {
-        this.receivers = receivers;
+    LotReceiversView(LotReceiverQueries lotReceiverQueries, Navigation navigation, Here here) {
+        this.lotReceiverQueries = lotReceiverQueries;
         this.navigation = navigation;
         this.here = here;
     }
 
-    public List<ListingLotReceivers.LotShipment> shipments() {
+    public List<LotReceiverQueries.LotShipment> shipments() {
         if (shipments == null) {
             shipments = navigation.allows("alerts") && !here.text("of").isEmpty()
-                    ? receivers.of(here.text("of"))
+                    ? lotReceiverQueries.of(here.text("of"))
                     : List.of();
         }
         return shipments;
@@ -37,10 +37,10 @@ public class LotReceiversView {
 
     /** Links name a lot by its id. Only for a lot with shipments. */
     public String label() {
-        return receivers.label(here.text("of")).orElse(here.text("of"));
+        return lotReceiverQueries.label(here.text("of")).orElse(here.text("of"));
     }
 
     public boolean isCut() {
-        return shipments().size() == ListingLotReceivers.SHIPMENTS_MAX;
+        return shipments().size() == LotReceiverQueries.SHIPMENTS_MAX;
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.web.console.insight.Phrases;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,14 +17,14 @@ import java.util.Map;
 @RequestScoped
 public class PartnerList {
     private final Authorising authorising;
-    private final ListingProducts listing;
+    private final ProductListQueries productListQueries;
     private final Phrases phrases;
     private final Map<String, List<Row>> byParty = new HashMap<>();
 
     @Inject
-    PartnerList(Authorising authorising, ListingProducts listing, Phrases phrases) {
+    PartnerList(Authorising authorising, ProductListQueries productListQueries, Phrases phrases) {
         this.authorising = authorising;
-        this.listing = listing;
+        this.productListQueries = productListQueries;
         this.phrases = phrases;
     }
 
@@ -41,7 +41,7 @@ public class PartnerList {
     }
 
     private List<Row> rows(List<CertifiedAuthorisation> given) {
-        Map<String, String> goods = listing.names(given.stream()
+        Map<String, String> goods = productListQueries.names(given.stream()
                 .flatMap(auth -> auth.products().stream())
                 .distinct()
                 .toList());

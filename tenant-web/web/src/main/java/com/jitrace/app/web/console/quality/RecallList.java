@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.supply.recall.AnsweringRecalls;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.supply.recall.Recalling;
@@ -26,7 +26,7 @@ public class RecallList {
 
     private final Recalling recalling;
     private final AnsweringRecalls answering;
-    private final KnownNames names;
+    private final GoodsNameQueries goodsNameQueries;
     private final Here here;
     private final Shell shell;
     private @Nullable List<Recalling.Published> all;
@@ -34,10 +34,10 @@ public class RecallList {
     private @Nullable List<Recalling.Requested> waiting;
 
     @Inject
-    RecallList(Recalling recalling, AnsweringRecalls answering, KnownNames names, Here here, Shell shell) {
+    RecallList(Recalling recalling, AnsweringRecalls answering, GoodsNameQueries goodsNameQueries, Here here, Shell shell) {
         this.recalling = recalling;
         this.answering = answering;
-        this.names = names;
+        this.goodsNameQueries = goodsNameQueries;
         this.here = here;
         this.shell = shell;
     }
@@ -85,7 +85,7 @@ public class RecallList {
         Map<String, Long> items = new HashMap<>(recall.effect().held());
         recall.answers().keySet().forEach(party -> items.putIfAbsent(party, 0L));
         Stream<HolderLine> shipped = recall.effect().addressed().entrySet().stream()
-                .filter(one -> !names.ownParties().contains(one.getKey()))
+                .filter(one -> !goodsNameQueries.ownParties().contains(one.getKey()))
                 .map(one -> line(one, "SHIPPED"));
         return Stream.concat(items.entrySet().stream().map(one -> line(one, answer(recall, one.getKey()))), shipped)
                 .sorted(Comparator.comparing(HolderLine::name))
@@ -94,13 +94,13 @@ public class RecallList {
 
     private HolderLine line(Map.Entry<String, Long> items, String answer) {
         return new HolderLine(
-                names.parties().getOrDefault(items.getKey(), shell.say("insight.other-partner")),
+                goodsNameQueries.parties().getOrDefault(items.getKey(), shell.say("insight.other-partner")),
                 items.getValue(),
                 answer);
     }
 
     private String answer(RecallProgress recall, String party) {
-        return names.ownParties().contains(party)
+        return goodsNameQueries.ownParties().contains(party)
                 ? "OWN"
                 : Optional.ofNullable(recall.answers().get(party))
                         .map(reply -> reply.answer().name())

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public class AsidePage {
     private String words = "";
 
-    private final ListingWaitingParts listing;
+    private final WaitingPartQueries waitingPartQueries;
     private final ClearingGates clearing;
     private final OverridingDecisions overriding;
     private final Shell shell;
@@ -26,20 +26,20 @@ public class AsidePage {
 
     @Inject
     AsidePage(
-            ListingWaitingParts listing,
+            WaitingPartQueries waitingPartQueries,
             ClearingGates clearing,
             OverridingDecisions overriding,
             Shell shell,
             Here here) {
-        this.listing = listing;
+        this.waitingPartQueries = waitingPartQueries;
         this.clearing = clearing;
         this.overriding = overriding;
         this.shell = shell;
         this.here = here;
     }
 
-    public RowSource<ListingWaitingParts.WaitingPart> rows() {
-        return listing::page;
+    public RowSource<WaitingPartQueries.WaitingPart> rows() {
+        return waitingPartQueries::page;
     }
 
     /** The goods that the open dialog is about. */
@@ -47,7 +47,7 @@ public class AsidePage {
         String row = here.text("row");
         return row.isEmpty()
                 ? ""
-                : listing.page(ListAddress.mainQuery(here)).rows().stream()
+                : waitingPartQueries.page(ListAddress.mainQuery(here)).rows().stream()
                         .filter(one -> one.goods().equals(row) || one.scan().equals(row))
                         .map(one -> one.origin().part() + " · " + one.label())
                         .findFirst()

@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.receiving;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.insight.stock.ListingProducts;
+import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.receiving.OpeningGates;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class GatesPage {
     private final OpeningGates gates;
-    private final ListingProducts catalogue;
+    private final ProductListQueries productListQueries;
     private final Shell shell;
 
     private String name = "";
@@ -32,9 +32,9 @@ public class GatesPage {
     private String[] products = {};
 
     @Inject
-    GatesPage(OpeningGates gates, ListingProducts catalogue, Shell shell) {
+    GatesPage(OpeningGates gates, ProductListQueries productListQueries, Shell shell) {
         this.gates = gates;
-        this.catalogue = catalogue;
+        this.productListQueries = productListQueries;
         this.shell = shell;
     }
 
@@ -48,7 +48,7 @@ public class GatesPage {
                         view.gate().id(),
                         view.gate().name(),
                         view.gate().region() + " " + view.gate().site(),
-                        catalogue.names(view.products()).values().stream()
+                        productListQueries.names(view.products()).values().stream()
                                 .sorted()
                                 .collect(Collectors.joining(", ")),
                         shell.say(
@@ -59,7 +59,7 @@ public class GatesPage {
     }
 
     public List<Choice> choices() {
-        return catalogue.names().stream()
+        return productListQueries.names().stream()
                 .map(product -> new Choice(product.id(), product.name()))
                 .toList();
     }

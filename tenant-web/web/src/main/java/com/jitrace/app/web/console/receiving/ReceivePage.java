@@ -6,7 +6,7 @@ import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.receiving.DecidedScans;
+import com.jitrace.app.supply.receiving.DecidedScanRepository;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
@@ -75,7 +75,7 @@ public class ReceivePage {
 
     private final OpeningGates gates;
     private final ScanningParts scanning;
-    private final DecidedScans decided;
+    private final DecidedScanRepository decidedScanRepository;
     private final TakingSnapshots snapshots;
     private final Shell shell;
 
@@ -84,10 +84,10 @@ public class ReceivePage {
 
     @Inject
     ReceivePage(
-            OpeningGates gates, ScanningParts scanning, DecidedScans decided, TakingSnapshots snapshots, Shell shell) {
+            OpeningGates gates, ScanningParts scanning, DecidedScanRepository decidedScanRepository, TakingSnapshots snapshots, Shell shell) {
         this.gates = gates;
         this.scanning = scanning;
-        this.decided = decided;
+        this.decidedScanRepository = decidedScanRepository;
         this.snapshots = snapshots;
         this.shell = shell;
     }
@@ -234,12 +234,12 @@ public class ReceivePage {
     }
 
     public List<Row> rows() {
-        return decided.newest(getGate(), Long.MAX_VALUE, ROWS).orElse(List.of()).stream()
+        return decidedScanRepository.newest(getGate(), Long.MAX_VALUE, ROWS).orElse(List.of()).stream()
                 .map(this::row)
                 .toList();
     }
 
-    private Row row(DecidedScans.View view) {
+    private Row row(DecidedScanRepository.View view) {
         String when = shell.minute(view.scan().decidedAt());
         String seen = view.scan().seen();
         String title = title(view.product(), view.scan().item().isPresent() ? shell.items(seen) : seen);
@@ -254,7 +254,7 @@ public class ReceivePage {
                 sign(decision),
                 word(view.scan()),
                 String.join(" ", sentences(view.scan())),
-                decision == Decision.ACCEPT || view.standing() == DecidedScans.Standing.REFUSED
+                decision == Decision.ACCEPT || view.standing() == DecidedScanRepository.Standing.REFUSED
                         ? shell.say("receiving.standing." + view.standing())
                         : "");
     }

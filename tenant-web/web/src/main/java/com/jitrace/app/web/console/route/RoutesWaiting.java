@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
 import com.jitrace.app.exchange.route.order.PackingOrders;
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
@@ -18,16 +18,16 @@ import java.util.List;
 class RoutesWaiting implements WorkWaiting {
     private final RoutesPage routes;
     private final PackingOrders packing;
-    private final OwnTrade trade;
+    private final OwnTradeQueries ownTradeQueries;
     private final Shell shell;
     private final HandlingOpenEvents events;
 
     @Inject
-    RoutesWaiting(RoutesPage routes, PackingOrders packing, OwnTrade trade, Shell shell, HandlingOpenEvents events) {
+    RoutesWaiting(RoutesPage routes, PackingOrders packing, OwnTradeQueries ownTradeQueries, Shell shell, HandlingOpenEvents events) {
         this.events = events;
         this.routes = routes;
         this.packing = packing;
-        this.trade = trade;
+        this.ownTradeQueries = ownTradeQueries;
         this.shell = shell;
     }
 
@@ -52,7 +52,7 @@ class RoutesWaiting implements WorkWaiting {
             all.add(new Todo(shell.say("captures.task", documents), "/console/captures.xhtml", true));
         }
         long open = PageAccess.allows("/console/orders.xhtml", who)
-                        && trade.profile().orders()
+                        && ownTradeQueries.profile().orders()
                 ? packing.countOpen()
                 : 0;
         if (open > 0) {

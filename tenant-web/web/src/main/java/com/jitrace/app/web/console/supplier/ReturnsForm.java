@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.supply.purchasing.RatingSuppliers;
+import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.MovementOutcome;
@@ -20,10 +20,10 @@ public class ReturnsForm {
     private final PlaceForm place = new PlaceForm();
 
     private @Nullable List<TakingPartsBack.Parcel> coming;
-    private @Nullable List<RatingSuppliers.Stopped> stopped;
+    private @Nullable List<SupplierRatingQueries.Stopped> stopped;
 
     private final TakingPartsBack returns;
-    private final RatingSuppliers rating;
+    private final SupplierRatingQueries supplierRatingQueries;
     private final MovementOutcome outcome;
     private final Here here;
     private final PlaceField placeField;
@@ -31,12 +31,12 @@ public class ReturnsForm {
     @Inject
     ReturnsForm(
             TakingPartsBack returns,
-            RatingSuppliers rating,
+            SupplierRatingQueries supplierRatingQueries,
             MovementOutcome outcome,
             Here here,
             PlaceField placeField) {
         this.returns = returns;
-        this.rating = rating;
+        this.supplierRatingQueries = supplierRatingQueries;
         this.outcome = outcome;
         this.here = here;
         this.placeField = placeField;
@@ -54,9 +54,9 @@ public class ReturnsForm {
         return coming;
     }
 
-    public List<RatingSuppliers.Stopped> stopped() {
+    public List<SupplierRatingQueries.Stopped> stopped() {
         if (stopped == null) {
-            stopped = rating.stopped();
+            stopped = supplierRatingQueries.stopped();
         }
         return stopped;
     }

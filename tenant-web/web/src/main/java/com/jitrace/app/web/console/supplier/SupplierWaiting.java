@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.supply.purchasing.RatingSuppliers;
+import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.supply.quality.AnsweringClaims;
 import com.jitrace.app.supply.quality.Claim;
@@ -24,16 +24,16 @@ class SupplierWaiting implements WorkWaiting {
     private final OrderingParts orders;
     private final AnsweringClaims claims;
     private final ReturnsForm returns;
-    private final RatingSuppliers rating;
+    private final SupplierRatingQueries supplierRatingQueries;
     private final Shell shell;
 
     @Inject
     SupplierWaiting(
-            OrderingParts orders, AnsweringClaims claims, ReturnsForm returns, RatingSuppliers rating, Shell shell) {
+            OrderingParts orders, AnsweringClaims claims, ReturnsForm returns, SupplierRatingQueries supplierRatingQueries, Shell shell) {
         this.orders = orders;
         this.claims = claims;
         this.returns = returns;
-        this.rating = rating;
+        this.supplierRatingQueries = supplierRatingQueries;
         this.shell = shell;
     }
 
@@ -67,7 +67,7 @@ class SupplierWaiting implements WorkWaiting {
                             .sum(),
                     DELIVERIES,
                     false);
-            rating.newlyStopped()
+            supplierRatingQueries.newlyStopped()
                     .forEach(one -> all.add(new Todo(
                             shell.say(
                                     "purchasing.home.stopped", one.customer(), one.part(), one.held(), one.recalled()),

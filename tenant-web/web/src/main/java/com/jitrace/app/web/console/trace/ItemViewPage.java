@@ -5,7 +5,7 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.custody.GoodsAtHand;
 import com.jitrace.app.goods.custody.KnownItem;
 import com.jitrace.app.goods.custody.KnownItems;
-import com.jitrace.app.insight.numbers.SummingUp;
+import com.jitrace.app.insight.numbers.OverviewQueries;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Standings;
 import com.jitrace.app.supply.trace.TracingParts;
@@ -55,7 +55,7 @@ public class ItemViewPage {
     private TracingParts tracing;
 
     @Inject
-    private SummingUp sums;
+    private OverviewQueries overviewQueries;
 
     private String code = "";
     private @Nullable List<ItemNotices.Said> said;
@@ -204,7 +204,7 @@ public class ItemViewPage {
     /** How often buyers checked it, as a sentence; "" when this organisation knows of no check. */
     public String checks() {
         return located()
-                .map(one -> sums.checksOf(one.ref(), one.span().first()))
+                .map(one -> overviewQueries.checksOf(one.ref(), one.span().first()))
                 .filter(history -> history.checks() > 0)
                 .map(history -> shell.say(
                         "why.history.repeated",

@@ -5,7 +5,7 @@ import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.transport.ListingTransports;
+import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.VisibleTransport;
 import com.jitrace.app.goods.transport.Waypoint;
@@ -33,18 +33,18 @@ public class TransportsPage {
     private static final int POINTS_LISTED_MAX = 10;
     private static final int RANGES_SHOWN_MAX = 10;
 
-    private @Nullable List<ListingTransports.TransportWay> chosen;
+    private @Nullable List<TransportQueries.TransportWay> chosen;
     private @Nullable List<WayMap> maps;
 
-    private final ListingTransports listing;
+    private final TransportQueries transportQueries;
     private final TraceNames names;
     private final Here here;
     private final Shell shell;
     private final Clock clock;
 
     @Inject
-    TransportsPage(ListingTransports listing, TraceNames names, Here here, Shell shell, Clock clock) {
-        this.listing = listing;
+    TransportsPage(TransportQueries transportQueries, TraceNames names, Here here, Shell shell, Clock clock) {
+        this.transportQueries = transportQueries;
         this.names = names;
         this.here = here;
         this.shell = shell;
@@ -54,16 +54,16 @@ public class TransportsPage {
     public RowSource<Transport> rows() {
         return query -> ItemNumbers.read(query.text())
                 .filter(ItemNumbers::isOne)
-                .map(item -> listing.of(Pieces.of(item.ref(), item.first(), item.last())))
+                .map(item -> transportQueries.of(Pieces.of(item.ref(), item.first(), item.last())))
                 .filter(found -> !found.isEmpty())
                 .map(found -> ListRows.of(found, query))
-                .orElseGet(() -> listing.page(query).map(VisibleTransport::transport));
+                .orElseGet(() -> transportQueries.page(query).map(VisibleTransport::transport));
     }
 
     /** The one that the address names, or none. */
-    public List<ListingTransports.TransportWay> chosen() {
+    public List<TransportQueries.TransportWay> chosen() {
         if (chosen == null) {
-            chosen = listing.readWay(here.text("transport")).stream().toList();
+            chosen = transportQueries.readWay(here.text("transport")).stream().toList();
         }
         return chosen;
     }

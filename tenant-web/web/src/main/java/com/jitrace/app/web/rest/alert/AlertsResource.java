@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.alert;
 
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
@@ -33,7 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class AlertsResource {
     @Inject
-    private ListingAlerts listing;
+    private AlertQueries alertQueries;
 
     @GET
     @Operation(
@@ -60,8 +60,8 @@ public class AlertsResource {
                 "",
                 open ? AlertFilter.Order.STRONGEST : AlertFilter.Order.NEWEST);
         return slice.list(
-                ListingAlerts.ROWS_MAX,
-                offset -> listing.list(filter, offset, ListingAlerts.ROWS_MAX),
+                AlertQueries.ROWS_MAX,
+                offset -> alertQueries.list(filter, offset, AlertQueries.ROWS_MAX),
                 alert -> AlertAnswer.of(alert, Texts.in(language.chosen())));
     }
 
@@ -82,7 +82,7 @@ public class AlertsResource {
     public AlertAnswer one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
         return Optional.of(id)
                 .filter(digits -> digits.matches("[0-9]{1,18}"))
-                .flatMap(digits -> listing.find(Long.parseLong(digits)))
+                .flatMap(digits -> alertQueries.find(Long.parseLong(digits)))
                 .map(alert -> AlertAnswer.of(alert, Texts.in(language.chosen())))
                 .orElseThrow(Requests::notFound);
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.casefacts.CaseFacts;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.casework.CaseDecision;
@@ -103,7 +103,7 @@ public class CaseFilesResource {
             description = "200 in an answer, 10,000 in all.")
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
     public Response items(@PathParam("id") String id, @BeanParam Slice slice) {
-        List<ItemLine> lines = cases.of(CaseCalls.id(id), CaseFacts::items)
+        List<ItemLine> lines = cases.of(CaseCalls.id(id), CaseFactQueries::items)
                 .orElseThrow(Requests::notFound)
                 .lines();
         return slice.list(ROWS_MAX, offset -> lines.stream().skip(offset).toList(), CaseItemRange::of);
@@ -130,7 +130,7 @@ public class CaseFilesResource {
             description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
     public Response checks(@PathParam("id") String id, @BeanParam Slice slice) {
-        List<DayChecks> days = cases.of(CaseCalls.id(id), CaseFacts::checks).orElseThrow(Requests::notFound);
+        List<DayChecks> days = cases.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(Requests::notFound);
         return slice.list(ROWS_MAX, offset -> days.stream().skip(offset).toList(), ChecksOfDay::of);
     }
 

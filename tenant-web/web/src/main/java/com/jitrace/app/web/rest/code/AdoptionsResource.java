@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.code;
 
 import com.jitrace.app.goods.adoption.AdoptingSerials;
-import com.jitrace.app.goods.adoption.ListingAdoptions;
+import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.PermittingSerials;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
@@ -69,7 +69,7 @@ public class AdoptionsResource {
             boolean certified,
 
             long createdAt) {
-        static AdoptionAnswer of(ListingAdoptions.ListedAdoption listed) {
+        static AdoptionAnswer of(SerialAdoptionQueries.ListedAdoption listed) {
             Adoption one = listed.adoption();
             return new AdoptionAnswer(
                     one.ref(),
@@ -105,7 +105,7 @@ public class AdoptionsResource {
     private ImportingAtOnce importing;
 
     @Inject
-    private ListingAdoptions listing;
+    private SerialAdoptionQueries serialAdoptionQueries;
 
     @Inject
     private PermittingSerials permitting;
@@ -118,7 +118,7 @@ public class AdoptionsResource {
             description = "Newest first.")
     @APIResponseSchema(value = AdoptionAnswer[].class, responseCode = "200")
     public Response all(@BeanParam Slice slice) {
-        return slice.list(ListingAdoptions.ROWS_MAX, listing::list, AdoptionAnswer::of);
+        return slice.list(SerialAdoptionQueries.ROWS_MAX, serialAdoptionQueries::list, AdoptionAnswer::of);
     }
 
     @POST

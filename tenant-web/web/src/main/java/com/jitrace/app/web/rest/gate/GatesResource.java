@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.TakingSnapshots;
 import com.jitrace.app.web.rest.Answers;
@@ -94,7 +94,7 @@ public class GatesResource {
     private TakingSnapshots snapshots;
 
     @Inject
-    private ListingWaitingParts waitingParts;
+    private WaitingPartQueries waitingPartQueries;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
@@ -149,7 +149,7 @@ public class GatesResource {
     @Path("{gate}/errands")
     @Operation(operationId = "listGateErrands", summary = "List what to fetch, measure or take out")
     public List<GateErrand> errands(@PathParam("gate") String gate) {
-        return waitingParts.errands(gate).orElseThrow(Requests::notFound).stream()
+        return waitingPartQueries.errands(gate).orElseThrow(Requests::notFound).stream()
                 .map(one -> new GateErrand(one.label(), one.origin().part(), one.parts(), one.errand()))
                 .toList();
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.ListingWaitingParts;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -61,7 +61,7 @@ public class QuarantinedGoodsResource {
             boolean asked,
 
             @Schema(description = "Milliseconds since 1970") long since) {
-        static QuarantinedGoods of(ListingWaitingParts.WaitingPart one) {
+        static QuarantinedGoods of(WaitingPartQueries.WaitingPart one) {
             return new QuarantinedGoods(
                     one.goods(),
                     one.label(),
@@ -88,7 +88,7 @@ public class QuarantinedGoodsResource {
             int quarantined) {}
 
     @Inject
-    private ListingWaitingParts listing;
+    private WaitingPartQueries waitingPartQueries;
 
     @Inject
     private ClearingGates clearing;
@@ -107,9 +107,9 @@ public class QuarantinedGoodsResource {
         }
         int number = Integer.parseInt(page);
         List<QuarantinedGoods> rows =
-                listing.page(number).stream().map(QuarantinedGoods::of).toList();
+                waitingPartQueries.page(number).stream().map(QuarantinedGoods::of).toList();
         Response.ResponseBuilder answer = Response.ok(rows);
-        return (rows.size() < ListingWaitingParts.ROWS_MAX
+        return (rows.size() < WaitingPartQueries.ROWS_MAX
                         ? answer
                         : answer.header("Link", Slice.linkToNext(address, "page", number + 1)))
                 .build();

@@ -4,7 +4,7 @@ import com.jitrace.app.extension.BrandPacks;
 import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.insight.industry.ListingFindings;
+import com.jitrace.app.insight.industry.PackFindingQueries;
 import com.jitrace.app.insight.industry.OrderingPackReports;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -90,7 +90,7 @@ public class PacksResource {
     private OrderingPackReports reports;
 
     @Inject
-    private ListingFindings findings;
+    private PackFindingQueries packFindingQueries;
 
     @GET
     @Operation(operationId = "listPacks", summary = "List the installed industry packs")
@@ -165,8 +165,8 @@ public class PacksResource {
     @APIResponseSchema(value = StoredFindingAnswer[].class, responseCode = "200")
     public Response findings(@BeanParam Slice slice, @BeanParam AnswerLanguage language) {
         return slice.list(
-                ListingFindings.ROWS_MAX,
-                offset -> findings.list(offset, ListingFindings.ROWS_MAX),
+                PackFindingQueries.ROWS_MAX,
+                offset -> packFindingQueries.list(offset, PackFindingQueries.ROWS_MAX),
                 one -> new StoredFindingAnswer(
                         FindingAnswer.of(one.finding(), language.chosen()),
                         one.goods(),

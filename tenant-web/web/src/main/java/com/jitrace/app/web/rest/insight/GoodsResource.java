@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsRow;
-import com.jitrace.app.insight.stock.ListingGoods;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ListPage;
@@ -71,7 +71,7 @@ public class GoodsResource {
     }
 
     @Inject
-    private ListingGoods listing;
+    private GoodsListQueries goodsListQueries;
 
     @GET
     @Operation(
@@ -100,7 +100,7 @@ public class GoodsResource {
             @Context UriInfo address) {
         int wanted = Slice.number("page", page, 1);
         GoodsFilter filter = new GoodsFilter(text, product, holder, place.toUpperCase(Locale.ROOT), stage(stage));
-        ListPage<GoodsRow> found = listing.page(filter, wanted);
+        ListPage<GoodsRow> found = goodsListQueries.page(filter, wanted);
         // for a page that does not exist the list gives the nearest one, which a program would count twice
         List<GoodsRow> rows = found.number() == wanted ? found.rows() : List.of();
         Response.ResponseBuilder answer =

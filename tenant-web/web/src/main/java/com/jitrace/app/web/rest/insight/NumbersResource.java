@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.numbers.Figures;
-import com.jitrace.app.insight.numbers.SummingUp;
-import com.jitrace.app.insight.stock.KnownNames;
+import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.Requests;
@@ -49,7 +49,7 @@ public class NumbersResource {
             long checks) {}
 
     @Inject
-    private SummingUp summing;
+    private OverviewQueries overviewQueries;
 
     @GET
     @Operation(operationId = "getNumbers", summary = "Sum up stock, sales and checks")
@@ -70,12 +70,12 @@ public class NumbersResource {
         if (period > DAYS_MAX) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
         }
-        SummingUp.Cut cut = new SummingUp.Cut(period, product, place.toUpperCase(Locale.ROOT));
+        OverviewQueries.Cut cut = new OverviewQueries.Cut(period, product, place.toUpperCase(Locale.ROOT));
         return switch (by) {
-            case "region" -> rows(summing.byRegion(cut), region -> region);
-            case "holder" -> rows(summing.byHolder(cut), party -> party);
-            case "day" -> rows(summing.byDay(cut), LocalDate::toString);
-            case "product" -> rows(summing.byProduct(cut), KnownNames.BatchProduct::id);
+            case "region" -> rows(overviewQueries.byRegion(cut), region -> region);
+            case "holder" -> rows(overviewQueries.byHolder(cut), party -> party);
+            case "day" -> rows(overviewQueries.byDay(cut), LocalDate::toString);
+            case "product" -> rows(overviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
             default ->
                 throw Requests.refuse("FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
         };

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.search.Hit;
-import com.jitrace.app.insight.search.Searching;
+import com.jitrace.app.insight.search.SearchQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -36,7 +36,7 @@ public class SearchResource {
             boolean exact) {}
 
     @Inject
-    private Searching searching;
+    private SearchQueries searchQueries;
 
     @GET
     @Operation(
@@ -46,7 +46,7 @@ public class SearchResource {
                     "Finds items, units, batches, lots, products, partners and reports, up to five of a kind. A part of a code finds its batch, never a whole code.")
     public List<SearchHit> find(
             @Parameter(description = "At least two characters") @QueryParam("q") @DefaultValue("") String text) {
-        return searching.find(text).stream()
+        return searchQueries.find(text).stream()
                 .map(hit -> new SearchHit(hit.kind(), hit.id(), hit.title(), hit.detail(), hit.exact()))
                 .toList();
     }

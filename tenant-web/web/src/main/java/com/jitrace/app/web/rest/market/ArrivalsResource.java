@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.market;
 
 import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
-import com.jitrace.app.goods.arrival.ListingLotReceivers;
+import com.jitrace.app.goods.arrival.LotReceiverQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
@@ -56,7 +56,7 @@ public class ArrivalsResource {
     private ConfirmingDeliveries deliveries;
 
     @Inject
-    private ListingLotReceivers receivers;
+    private LotReceiverQueries lotReceiverQueries;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -67,7 +67,7 @@ public class ArrivalsResource {
     public List<LotShipmentAnswer> ofLot(
             @QueryParam("lot") @Parameter(required = true, description = "The lot's id or label") @Nullable
                     String lot) {
-        return receivers.of(Requests.text(Optional.ofNullable(lot), "lot")).stream()
+        return lotReceiverQueries.of(Requests.text(Optional.ofNullable(lot), "lot")).stream()
                 .map(one -> new LotShipmentAnswer(
                         one.party(), one.receiver(), one.shippedAt(), one.items(), one.order(), one.despatch()))
                 .toList();

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.despatch.AnnouncingDespatches;
 import com.jitrace.app.goods.despatch.CountingDespatches;
-import com.jitrace.app.goods.despatch.ListingDespatches;
+import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -44,7 +44,7 @@ public class DespatchesResource {
     public record AnnouncedDespatch(String id) {}
 
     @Inject
-    private ListingDespatches listing;
+    private DespatchQueries despatchQueries;
 
     @Inject
     private AnnouncingDespatches announcing;
@@ -60,8 +60,8 @@ public class DespatchesResource {
                     String number,
             @BeanParam Slice slice) {
         return slice.list(
-                ListingDespatches.ROWS_MAX,
-                offset -> listing.list(Objects.requireNonNullElse(number, ""), false, offset),
+                DespatchQueries.ROWS_MAX,
+                offset -> despatchQueries.list(Objects.requireNonNullElse(number, ""), false, offset),
                 DespatchAnswer::of);
     }
 
@@ -69,7 +69,7 @@ public class DespatchesResource {
     @Path("{id}")
     @Operation(operationId = "readDespatch", summary = "Read a despatch")
     public DespatchAnswer one(@PathParam("id") String id) {
-        return listing.find(id).map(DespatchAnswer::of).orElseThrow(Requests::notFound);
+        return despatchQueries.find(id).map(DespatchAnswer::of).orElseThrow(Requests::notFound);
     }
 
     @POST

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.transport.AddingWaypoints;
 import com.jitrace.app.goods.transport.ArrangingTransports;
 import com.jitrace.app.goods.transport.DriverLinks;
 import com.jitrace.app.goods.transport.Forwarding;
-import com.jitrace.app.goods.transport.ListingTransports;
+import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.OpenShipment;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.Waypoint;
@@ -131,7 +131,7 @@ public class TransportsResource {
             String detail) {}
 
     @Inject
-    private ListingTransports listing;
+    private TransportQueries transportQueries;
 
     @Inject
     private ArrangingTransports arranging;
@@ -155,8 +155,8 @@ public class TransportsResource {
             @QueryParam("open") @Parameter(description = "true for only those on their way") boolean open,
             @BeanParam Slice slice) {
         return slice.list(
-                ListingTransports.ROWS_MAX,
-                offset -> listing.list(text, open, offset),
+                TransportQueries.ROWS_MAX,
+                offset -> transportQueries.list(text, open, offset),
                 one -> TransportAnswer.of(one, clock.millis()));
     }
 
@@ -178,7 +178,7 @@ public class TransportsResource {
     @Operation(operationId = "listTransportWarnings", summary = "List deliveries with an implausible way")
     public List<TransportWarning> warnings(@BeanParam AnswerLanguage language) {
         Texts texts = Texts.in(language.chosen());
-        return listing.incoming().stream()
+        return transportQueries.incoming().stream()
                 .map(one -> new TransportWarning(
                         one.transport().id(),
                         one.transport().title(),
@@ -218,7 +218,7 @@ public class TransportsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getTransport", summary = "Get a transport with its last position")
     public TransportAnswer one(@PathParam("id") String id) {
-        return TransportAnswer.of(listing.find(id).orElseThrow(Requests::notFound), clock.millis());
+        return TransportAnswer.of(transportQueries.find(id).orElseThrow(Requests::notFound), clock.millis());
     }
 
     @POST
@@ -228,7 +228,7 @@ public class TransportsResource {
     @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response change(@PathParam("id") String id, ForwardingRequest request) {
-        return ListAnswer.of(listing.find(id)
+        return ListAnswer.of(transportQueries.find(id)
                 .flatMap(found -> arranging.change(id, request.over(found.transport())))
                 .orElseThrow(Requests::notFound));
     }
@@ -263,8 +263,8 @@ public class TransportsResource {
     @APIResponseSchema(value = WaypointAnswer[].class, responseCode = "200")
     public Response waypoints(@PathParam("id") String id, @BeanParam Slice slice) {
         return slice.list(
-                ListingTransports.WAYPOINT_ROWS_MAX,
-                offset -> listing.places(id, offset).orElseThrow(Requests::notFound),
+                TransportQueries.WAYPOINT_ROWS_MAX,
+                offset -> transportQueries.places(id, offset).orElseThrow(Requests::notFound),
                 one -> WaypointAnswer.of(one.getKey(), one.getValue()));
     }
 

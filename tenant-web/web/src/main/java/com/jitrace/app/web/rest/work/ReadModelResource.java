@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.projection.ReadModelDigest;
-import com.jitrace.app.sync.readmodel.ReadModel;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -31,7 +31,7 @@ public class ReadModelResource {
             @Schema(description = "A hash over all rows") String digest) {}
 
     @Inject
-    private ReadModel model;
+    private ReadModelQueries readModelQueries;
 
     @Inject
     private Projector projector;
@@ -67,7 +67,7 @@ public class ReadModelResource {
     private ReadModelAnswer describe(OrganisationId organisation) {
         ProjectionProgress.Progress routed = progress.of(organisation);
         long height =
-                routed.completeAt(databases.of(organisation, model::cursor)).height();
+                routed.completeAt(databases.of(organisation, readModelQueries::cursor)).height();
         return new ReadModelAnswer(height, databases.of(organisation, ReadModelDigest::of));
     }
 }

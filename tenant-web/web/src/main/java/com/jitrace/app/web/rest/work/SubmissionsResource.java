@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxHistory;
+import com.jitrace.app.sync.outbox.OutboxHistoryQueries;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
@@ -44,7 +44,7 @@ public class SubmissionsResource {
     private Outbox outbox;
 
     @Inject
-    private OutboxHistory history;
+    private OutboxHistoryQueries outboxHistoryQueries;
 
     @Inject
     private CurrentUser user;
@@ -69,7 +69,7 @@ public class SubmissionsResource {
             @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
         int rowsMax = Slice.rows(limit, ROWS_MAX);
         List<SubmissionAnswer> rows =
-                history
+                outboxHistoryQueries
                         .before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax)
                         .stream()
                         .map(row -> SubmissionAnswer.of(row, Optional.empty()))

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.insight.stock.OwnTrade;
+import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.feature.Feature;
@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MenuTest {
-    private static final OwnTrade.Profile ALL =
-            new OwnTrade.Profile(true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
+    private static final OwnTradeQueries.Profile ALL =
+            new OwnTradeQueries.Profile(true, true, true, true, true, true, ZoneOffset.UTC, Set.of(Feature.values()));
 
     private static SignedIn with(Role... roles) {
         return new SignedIn("a".repeat(32), "b".repeat(32), "A person", "A company", Set.of(roles));
@@ -72,21 +72,21 @@ class MenuTest {
 
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
-        assertThat(Menu.start(with(Role.CLERK), OwnTrade.Profile.PLAIN)).isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR), OwnTrade.Profile.PLAIN)).isEqualTo("/console/search.xhtml");
-        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OwnTrade.Profile.PLAIN))
+        assertThat(Menu.start(with(Role.CLERK), OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/receive.xhtml");
+        assertThat(Menu.start(with(Role.AUDITOR), OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/search.xhtml");
+        assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OwnTradeQueries.Profile.PLAIN))
                 .isEqualTo("/console/home.xhtml");
     }
 
     @Test
     void aBrandWithoutPartsSeesNoGatesBillsAndAssemblyAndAShopsClerkBeginsAtTheTill() {
-        assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTrade.Profile.PLAIN))
+        assertThat(Menu.of(with(Role.BRAND_ADMIN), OwnTradeQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("partners", "recalls")
                 .doesNotContain("gates", "bill", "assemble", "receive", "parts", "sell");
         assertThat(Menu.of(
                         with(Role.CLERK),
-                        new OwnTrade.Profile(false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
+                        new OwnTradeQueries.Profile(false, false, true, false, false, false, ZoneOffset.UTC, Set.of())))
                 .flatMap(Menu.Section::pages)
                 .startsWith("sell")
                 .doesNotContain("receive", "assemble");
@@ -95,11 +95,11 @@ class MenuTest {
     @Test
     void aNewBrandHasNineteenTabsAndFindsEachOtherPageDescribed() {
         SignedIn admin = with(Role.BRAND_ADMIN, Role.BRAND_USER);
-        assertThat(Menu.start(admin, OwnTrade.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
-        assertThat(Menu.of(admin, OwnTrade.Profile.PLAIN))
+        assertThat(Menu.start(admin, OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/start.xhtml");
+        assertThat(Menu.of(admin, OwnTradeQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .hasSize(19);
-        assertThat(Menu.withoutTabs(admin, OwnTrade.Profile.PLAIN))
+        assertThat(Menu.withoutTabs(admin, OwnTradeQueries.Profile.PLAIN))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "parts", "tags")
                 .allMatch(page -> Texts.in(Language.ENGLISH).has("features." + page));
@@ -107,8 +107,8 @@ class MenuTest {
 
     @Test
     void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
-        OwnTrade.Profile withLots =
-                new OwnTrade.Profile(false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
+        OwnTradeQueries.Profile withLots =
+                new OwnTradeQueries.Profile(false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
         assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "tags")

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.alert.ListingAlerts;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
@@ -64,7 +64,7 @@ class TaskBadgeTest {
                 role,
                 () -> new TaskBadge(
                                 APPLICATION.the(CurrentUser.class),
-                                APPLICATION.the(ListingAlerts.class),
+                                APPLICATION.the(AlertQueries.class),
                                 APPLICATION.the(TwoPersons.class),
                                 APPLICATION.the(ReadingNotices.class),
                                 APPLICATION.the(HandlingReports.class))

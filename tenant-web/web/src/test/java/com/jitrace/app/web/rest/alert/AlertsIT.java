@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.alert.Alerts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.detection.WatchingShipments;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.consumer.verification.Verifying;
@@ -168,7 +168,7 @@ class AlertsIT {
         check(labels, 2, "");
         int id = alerts().getFirst().getInt("id");
         APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
-            new Alerts(session).decide(id, "EXPLAINED", APPLICATION.clock().millis());
+            new AlertRepository(session).decide(id, "EXPLAINED", APPLICATION.clock().millis());
             return true;
         });
 

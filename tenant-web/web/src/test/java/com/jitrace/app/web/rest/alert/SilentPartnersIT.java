@@ -15,7 +15,7 @@ import com.jitrace.app.consumer.report.Reporting;
 import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.insight.numbers.Figures;
-import com.jitrace.app.insight.numbers.SummingUp;
+import com.jitrace.app.insight.numbers.OverviewQueries;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
@@ -336,7 +336,7 @@ class SilentPartnersIT {
 
     private Map<String, Figures> numbers() {
         return BRAND.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(SummingUp.class).byRegion(new SummingUp.Cut(30, product, "")));
+                Role.BRAND_USER, () -> APPLICATION.the(OverviewQueries.class).byRegion(new OverviewQueries.Cut(30, product, "")));
     }
 
     private List<JsonObject> alerts() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.route.DocumentOutcome;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.intake.DocumentIntake;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Role;
@@ -262,7 +262,7 @@ class EveryDoorIT {
                 Body.of("hook-secret", TestRoute.SECRET).in("DE-HH"))) {
             Route route = APPLICATION
                     .the(Databases.class)
-                    .of(BRAND.organisation.id(), session -> new RouteRows(session).find(hook.id()))
+                    .of(BRAND.organisation.id(), session -> new RouteRepository(session).find(hook.id()))
                     .orElseThrow();
             return BRAND.organisation.as(
                     Role.BRAND_ADMIN,

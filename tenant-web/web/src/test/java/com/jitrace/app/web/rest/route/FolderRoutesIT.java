@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.route.ManagingRoutes;
-import com.jitrace.app.exchange.route.RouteRows;
+import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -68,7 +68,7 @@ class FolderRoutesIT {
             TestRoute.APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
                 Sql.of("DELETE FROM route_receipt").execute(session);
                 Sql.of("UPDATE route SET due_at = 0").execute(session);
-                return new RouteRows(session)
+                return new RouteRepository(session)
                         .takeDue(TestRoute.APPLICATION.clock().millis())
                         .orElseThrow();
             });

@@ -1,0 +1,82 @@
+package com.jitrace.app.channel.alert;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shows a brand its alerts. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class AlertQueries {
+    public static final int ROWS_MAX = 200;
+
+    /**
+     * The open alerts in figures.
+     *
+     * @param pressing those that are not weak
+     */
+    public record OpenAlerts(long all, long pressing) {}
+
+    public record AlertedPartner(String party, String name) {}
+
+    private final UnitOfWork unitOfWork;
+
+    @Inject
+    AlertQueries(UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
+    }
+
+    public ListRows<Alert> page(AlertFilter filter, ListQuery query) {
+        SqlList list = new SqlList(
+                        "a.id",
+                        Sql.of(
+                                "alert a WHERE ?",
+                                filter.condition(unitOfWork.user().accountId())),
+                        filter.order().columns)
+                .sortable("what", "a.kind")
+                .sortable("product", "(SELECT name FROM product WHERE id = a.product_id)")
+                .sortable("signs", "a.strength")
+                .sortable("changed", "a.changed_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids ->
+                        unitOfWork.inOwnDatabase(session -> new AlertRepository(session).where(SqlList.inOrder("a.id", ids))));
+    }
+
+    /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */
+    public List<Alert> list(AlertFilter filter, int offset, int rows) {
+        Sql condition = filter.condition(unitOfWork.user().accountId());
+        Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, filter.orderBy(), Math.min(rows, ROWS_MAX), offset);
+        return unitOfWork.inOwnDatabase(session -> new AlertRepository(session).where(query));
+    }
+
+    public Optional<Alert> find(long id) {
+        return unitOfWork.inOwnDatabase(session -> new AlertRepository(session).find(id));
+    }
+
+    public OpenAlerts read() {
+        return unitOfWork.inOwnDatabase(session -> {
+            Map<String, Long> byStrength = Sql.of(
+                            "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")
+                    .sums(session);
+            long all = byStrength.values().stream().mapToLong(Long::longValue).sum();
+            return new OpenAlerts(all, all - byStrength.getOrDefault(String.valueOf(Strength.WEAK.rank()), 0L));
+        });
+    }
+
+    /** The partners that any alert names, by name. */
+    public List<AlertedPartner> all() {
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
+                .list(session, row -> new AlertedPartner(row.getString(1), row.getString(2))));
+    }
+}

@@ -1,0 +1,219 @@
+package com.jitrace.app.channel.alert;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** A brand's stored alerts, in the caller's transaction on its database. */
+public record AlertRepository(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("alert", "alert_code");
+
+    /** For callers that cache what they read here. */
+    public static final List<String> TABLES = List.of("alert", "alert_code");
+
+    public Optional<Alert> find(long id) {
+        return where(Sql.of("a.id = ?", id)).stream().findFirst();
+    }
+
+    /** The same, and keeps others from changing it until the transaction ends. */
+    public Optional<Alert> lock(long id) {
+        return Sql.of("SELECT id FROM alert WHERE id = ? FOR UPDATE", id)
+                        .texts(session)
+                        .isEmpty()
+                ? Optional.empty()
+                : find(id);
+    }
+
+    /** The open alert of this subject, or else the last one that was decided. */
+    public Optional<Alert> latest(AlertKind kind, String subject) {
+        return where(Sql.of("a.kind = ? AND a.subject = ? ORDER BY a.id DESC LIMIT 1", kind.name(), subject)).stream()
+                .findFirst();
+    }
+
+    /** The alerts about one item, newest first. */
+    public List<Alert> ofItem(String ref, int index) {
+        return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
+    }
+
+    /** A query for the items of a batch whose codes an open alert doubts that is not weak, or that a person has taken. */
+    public static Sql doubtedItems(String ref) {
+        return Sql.of(
+                "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
+                        + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND (a.strength > 0 OR a.assignee <> '')",
+                ref,
+                ref);
+    }
+
+    /** Notes that an alert about several items doubts the code of this one. */
+    public void addCode(long id, String ref, int index) {
+        Sql.of(
+                        "INSERT INTO alert_code (ref, item_index, alert_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
+                        ref,
+                        index,
+                        id)
+                .execute(session);
+    }
+
+    /** The alerts of a kind about a partner, open or not. */
+    public List<Alert> ofPartner(AlertKind kind, String party) {
+        return where(Sql.of("a.kind = ? AND ? IN (a.partner, a.withheld_partner)", kind.name(), party));
+    }
+
+    /** @param condition on the alert {@code a} */
+    public List<Alert> open(Sql condition) {
+        return where(Sql.of("a.closed_as = 0 AND ?", condition));
+    }
+
+    /** The ids of the first alerts of a list, without those that were opened after this time. */
+    public List<Long> matching(AlertFilter filter, String account, long openedUntil, int rowsMax) {
+        return Sql.of(
+                        "SELECT id FROM alert a WHERE ? AND opened_at <= ? ORDER BY id LIMIT ?",
+                        filter.condition(account),
+                        openedUntil,
+                        rowsMax)
+                .list(session, row -> row.getLong(1));
+    }
+
+    /** The rows {@code partner, decided_at} with the time at which a person last decided such an alert. */
+    public static Sql lastDecisions(AlertKind kind) {
+        return Sql.of(
+                "SELECT partner, MAX(changed_at) AS decided_at FROM alert WHERE kind = ? AND decision NOT IN ('', ?) GROUP BY partner",
+                kind.name(),
+                Alert.ENDED);
+    }
+
+    /** A query for the partners that an alert of this kind names, if it is open or was changed since this time and not dismissed. */
+    public static Sql accusedPartners(AlertKind kind, long since) {
+        return Sql.of(
+                "SELECT DISTINCT partner FROM alert WHERE kind = ? AND partner <> '' AND (closed_as = 0 OR changed_at >= ? AND decision NOT IN (?))",
+                kind.name(),
+                since,
+                List.of(Alert.ENDED, "EXPLAINED"));
+    }
+
+    /** @param account or "" for nobody */
+    public void assign(long id, String account, long now) {
+        Sql.of("UPDATE alert SET assignee = ?, changed_at = ? WHERE id = ?", account, now, id)
+                .execute(session);
+    }
+
+    /** Lets an alert name the partner that it withheld, because a person has taken its case up. */
+    public void namePartner(long id) {
+        Sql.of(
+                        "UPDATE alert SET partner = withheld_partner, withheld_partner = '' WHERE id = ? AND withheld_partner <> ''",
+                        id)
+                .execute(session);
+    }
+
+    /** Closes an open alert. The decision is ASCII of at most 20 characters, and names the text {@code alert.decision.<decision>}. */
+    public void decide(long id, String decision, long now) {
+        Sql.of(
+                        "UPDATE alert SET decision = ?, closed_as = id, changed_at = ? WHERE id = ? AND closed_as = 0",
+                        decision,
+                        now,
+                        id)
+                .execute(session);
+    }
+
+    /** Opens an alert, or replaces the finding of the open one. A partner that it has named stays named. */
+    void store(AlertFinding finding, long now) {
+        AlertFinding.Goods goods = finding.goods();
+        Sql figures = Sql.of(
+                "strength = ?, product_id = ?, lot = ?, ref = ?, item_index = ?, items = ?, times = ?, places = ?, areas = ?, reasons = ?,"
+                        + " changed_at = ?",
+                finding.strength().rank(),
+                goods.productId(),
+                goods.lot(),
+                goods.ref(),
+                goods.index(),
+                finding.extent().items(),
+                finding.extent().times(),
+                String.join(" ", finding.extent().regions()),
+                finding.extent().divisions().isEmpty()
+                        ? ""
+                        : String.join(" ", finding.extent().places()),
+                finding.reasons().stream()
+                        .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining(" ")),
+                now);
+        String named = finding.isCorroborated() ? finding.partner() : "";
+        String withheld = finding.isCorroborated() ? "" : finding.partner();
+        Sql.of(
+                        "INSERT INTO alert SET kind = ?, subject = ?, opened_at = ?, partner = ?, withheld_partner = ?, ? ON DUPLICATE KEY UPDATE"
+                                + " withheld_partner = IF(partner = ?, '', ?), partner = IF(partner <> '' AND partner = ?, partner, ?), ?",
+                        finding.kind().name(),
+                        finding.subject(),
+                        now,
+                        named,
+                        withheld,
+                        figures,
+                        withheld,
+                        withheld,
+                        withheld,
+                        named,
+                        figures)
+                .execute(session);
+    }
+
+    /** @param condition on the alert {@code a}, its {@code product} and its {@code partner}, with order and limit */
+    List<Alert> where(Sql condition) {
+        return Sql.of(
+                        "SELECT a.*, COALESCE(partner.name, '') AS partner_name, COALESCE(product.name, '') AS product_name,"
+                                + " COALESCE(product.unit, '') AS product_unit,"
+                                + " COALESCE(withheld.name, '') AS withheld_name FROM alert a LEFT JOIN partner withheld ON withheld.party_id = a.withheld_partner"
+                                + " LEFT JOIN partner ON partner.party_id = a.partner LEFT JOIN product ON product.id = a.product_id WHERE ?",
+                        condition)
+                .list(session, AlertRepository::alert);
+    }
+
+    private static Alert alert(ResultSet row) throws SQLException {
+        String withheld = row.getString("withheld_partner");
+        AlertFinding finding = new AlertFinding(
+                AlertKind.valueOf(row.getString("kind")),
+                row.getString("subject"),
+                Strength.ofRank(row.getInt("strength")),
+                withheld.isEmpty() ? row.getString("partner") : withheld,
+                new AlertFinding.Goods(
+                        row.getString("product_id"),
+                        row.getString("lot"),
+                        row.getString("ref"),
+                        row.getInt("item_index")),
+                extent(row),
+                words(row.getString("reasons")).stream()
+                        .map(reason -> reason.split("=", 2))
+                        .map(pair ->
+                                new AlertFinding.Reason(pair[0], URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))
+                        .toList());
+        return new Alert(
+                row.getLong("id"),
+                finding,
+                row.getString("partner_name"),
+                row.getString("withheld_name"),
+                row.getString("product_name"),
+                row.getString("product_unit"),
+                row.getLong("opened_at"),
+                row.getLong("changed_at"),
+                row.getString("assignee"),
+                row.getString("decision"));
+    }
+
+    /** The previous release changes the places and leaves the areas, which are then out of date. */
+    private static AlertFinding.Extent extent(ResultSet row) throws SQLException {
+        List<String> regions = words(row.getString("places"));
+        AlertFinding.Extent exact =
+                new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(row.getString("areas")));
+        return exact.regions().equals(regions) ? exact : new AlertFinding.Extent(exact.items(), exact.times(), regions);
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+}

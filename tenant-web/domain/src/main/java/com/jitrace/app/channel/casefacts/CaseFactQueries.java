@@ -1,0 +1,183 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
+import com.jitrace.app.geo.Regions;
+import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.text.Texts;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * The facts of an alert as they are at this time, in the caller's transaction on the brand's database.
+ *
+ * @param now milliseconds since 1970
+ */
+public record CaseFactQueries(Session session, Alert alert, long now) {
+    /** Most stretches of neighbouring items that a case lists. */
+    public static final int STRETCHES_MAX = 10_000;
+
+    /** Most pairs of day and place; the newest are kept. */
+    public static final int CHECK_ROWS_MAX = 2_000;
+
+    private static final int STEPS_MAX = 50;
+
+    /**
+     * An entry about one item.
+     *
+     * @param author a name, or "" for an owner
+     * @param receiver a name, or ""
+     * @param region ISO 3166-2, or ""
+     */
+    public record WayStep(long at, String act, String author, String receiver, String region) {
+        public String in(Texts text) {
+            return Stream.of(
+                            receiver.isEmpty() ? author : author + " → " + receiver,
+                            Regions.name(region, text.language()))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" · "));
+        }
+    }
+
+    public CaseItems items() {
+        List<ItemLineQueries.Stretch> stretches = Sql.of(
+                        "SELECT * FROM (?) s ORDER BY ref, first_index LIMIT ?", stretches(), STRETCHES_MAX + 1)
+                .list(
+                        session,
+                        row -> new ItemLineQueries.Stretch(
+                                row.getString("ref"),
+                                row.getInt("first_index"),
+                                row.getInt("last_index"),
+                                CheckPlace.read(row.getString("places")),
+                                row.getString("holder")));
+        return new CaseItems(
+                new ItemLineQueries(session, alert.finding().partner(), names(session))
+                        .of(stretches.stream().limit(STRETCHES_MAX).toList()),
+                stretches.size() > STRETCHES_MAX);
+    }
+
+    /** All checks of the alert's items, newest first. */
+    public List<DayChecks> checks() {
+        return checks(session, stretches());
+    }
+
+    /** The same for any item. */
+    public static List<DayChecks> checksOf(Session session, String ref, int index) {
+        return checks(
+                session,
+                Sql.of(
+                        "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
+                        ref,
+                        index));
+    }
+
+    private static List<DayChecks> checks(Session session, Sql items) {
+        return DayChecks.withCities(
+                        checksByRegion(session, items), new CityCheckQueries(session).byDay(items, CHECK_ROWS_MAX))
+                .limit(CHECK_ROWS_MAX)
+                .toList();
+    }
+
+    private static List<DayChecks> checksByRegion(Session session, Sql items) {
+        Sql rows = Sql.of(
+                "(SELECT DISTINCT d.* FROM (?) s JOIN item_check_day d ON d.ref = s.ref AND d.item_index BETWEEN s.first_index AND s.last_index) c",
+                items);
+        return Sql.of(
+                        "SELECT epoch_day, place, guessed, SUM(checks) AS total FROM ? GROUP BY epoch_day, place, guessed HAVING total > 0"
+                                + " ORDER BY epoch_day DESC, total DESC, place, guessed LIMIT ?",
+                        rows,
+                        CHECK_ROWS_MAX)
+                .list(
+                        session,
+                        row -> new DayChecks(
+                                LocalDate.ofEpochDay(row.getLong(1)),
+                                new CheckPlace(row.getString(2), row.getBoolean(3)),
+                                row.getInt(4)));
+    }
+
+    /** The condition for the case's reports: those that were attached, and those about its items that came while it was open or earlier. */
+    public Sql reports() {
+        return Sql.of(
+                "r.id IN (SELECT id FROM (SELECT report_id AS id FROM case_report WHERE alert_id = ? UNION SELECT o.id FROM (?) s"
+                        + " JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index WHERE o.reported_at <= ?) attached)",
+                alert.id(),
+                stretches(),
+                alert.isOpen() ? Long.MAX_VALUE : alert.changedAt());
+    }
+
+    /** The first of the alert's items that somebody has checked or reported, so that their codes are no secret any more. */
+    public List<ItemNumbers> seenItems(int itemsMax) {
+        return Sql.of(
+                        "SELECT c.ref, c.item_index FROM (?) s JOIN item_check_sum c ON c.ref = s.ref AND c.item_index BETWEEN s.first_index AND s.last_index WHERE c.checks > 0"
+                                + " UNION SELECT o.ref, o.item_index FROM (?) s JOIN problem_report o ON o.ref = s.ref AND o.item_index BETWEEN s.first_index AND s.last_index"
+                                + " ORDER BY 1, 2 LIMIT ?",
+                        stretches(),
+                        stretches(),
+                        itemsMax)
+                .list(session, row -> new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(2)));
+    }
+
+    /** The newest entries about the alert's one item, newest first; empty for an alert about many. */
+    public List<WayStep> way() {
+        AlertFinding.Goods goods = alert.finding().goods();
+        if (!goods.isOneItem()) {
+            return List.of();
+        }
+        Map<String, String> names = names(session);
+        return Sql.of(
+                        "SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
+                                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
+                        goods.ref(),
+                        goods.index(),
+                        goods.index(),
+                        STEPS_MAX)
+                .list(
+                        session,
+                        row -> new WayStep(
+                                row.getLong(1),
+                                row.getString(2),
+                                names.getOrDefault(row.getString(3), ""),
+                                names.getOrDefault(row.getString(4), ""),
+                                row.getString(5)));
+    }
+
+    /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
+    public String territory(Texts text) {
+        AlertFinding finding = alert.finding();
+        if (finding.kind() != AlertKind.DIVERSION && finding.kind() != AlertKind.SALES_ABROAD) {
+            return "";
+        }
+        Set<String> regions = TerritoryQueries.of(session, finding.partner())
+                .present(finding.goods().productId(), now);
+        return regions.contains("*")
+                ? text.say("partners.everywhere")
+                : regions.stream()
+                        .sorted()
+                        .map(region -> Regions.name(region, text.language()))
+                        .collect(Collectors.joining(text.say("alert.place-separator")));
+    }
+
+    private Sql stretches() {
+        return AlertRangeQueries.of(alert, now);
+    }
+
+    /** Of the brand and its partners, by party. */
+    static Map<String, String> names(Session session) {
+        Map<String, String> names = new HashMap<>();
+        Sql.of(
+                        "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(party -> names.put(party.getKey(), party.getValue()));
+        return names;
+    }
+}

@@ -1,0 +1,140 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.goods.despatch.DespatchRepository;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.text.ItemNumbers;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
+record ItemLineQueries(Session session, String partner, Map<String, String> names) {
+    record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
+
+    private record Packing(String caseNumber, String palletNumber, ItemLine.Shipment shipment) {
+        static final Packing NONE = new Packing("", "", ItemLine.Shipment.NONE);
+    }
+
+    List<ItemLine> of(List<Stretch> stretches) {
+        List<ItemLine> lines = new ArrayList<>();
+        stretches.stream()
+                .collect(Collectors.groupingBy(stretch -> List.of(stretch.ref(), stretch.holder())))
+                .values()
+                .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder)));
+        lines.sort(Comparator.comparingLong((ItemLine line) -> line.shipment().at())
+                .thenComparing(ItemLine::palletNumber)
+                .thenComparing(ItemLine::caseNumber)
+                .thenComparing(line -> line.items().ref())
+                .thenComparingInt(line -> line.items().first()));
+        return lines;
+    }
+
+    private List<ItemLine> ofBatchAndHolder(List<Stretch> stretches) {
+        String ref = stretches.getFirst().ref();
+        String holder = stretches.getFirst().holder();
+        int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
+        int last = stretches.stream().mapToInt(Stretch::last).max().orElseThrow();
+        IndexRanges<List<CheckPlace>> wanted = new IndexRanges<>();
+        stretches.forEach(
+                stretch -> wanted.put(new IndexRanges.Range<>(stretch.first(), stretch.last(), stretch.places())));
+        IndexRanges<Packing> packings = packings(ref, first, last, holder);
+        String holderName = holder.equals(partner) ? "" : names.getOrDefault(holder, "");
+        List<ItemLine> lines = new ArrayList<>();
+        for (IndexRanges.Range<List<CheckPlace>> stretch : wanted.within(first, last)) {
+            for (IndexRanges.Range<Packing> part : packings.within(stretch.first(), stretch.last())) {
+                Packing packing = part.value();
+                append(
+                        lines,
+                        new ItemLine(
+                                new ItemNumbers(ref, part.first(), part.last()),
+                                packing.caseNumber(),
+                                packing.palletNumber(),
+                                packing.shipment(),
+                                stretch.value(),
+                                holderName));
+            }
+        }
+        return lines;
+    }
+
+    private static void append(List<ItemLine> lines, ItemLine line) {
+        ItemNumbers items = line.items();
+        if (!lines.isEmpty()
+                && lines.getLast().items().last() + 1 == items.first()
+                && lines.getLast().withItems(items).equals(line)) {
+            lines.add(line.withItems(
+                    new ItemNumbers(items.ref(), lines.removeLast().items().first(), items.last())));
+        } else {
+            lines.add(line);
+        }
+    }
+
+    /** The units of the last shipment to the holder, because cases are often opened later; without a shipment, the present ones. */
+    private IndexRanges<Packing> packings(String ref, int first, int last, String holder) {
+        IndexRanges<Packing> packings = new IndexRanges<>();
+        packings.put(new IndexRanges.Range<>(first, last, Packing.NONE));
+        presentPackings(ref, first, last).forEach(packings::put);
+        Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
+        Sql.of(
+                        "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
+                                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author, e.entry FROM rm_event e"
+                                + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
+                                + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
+                        ref,
+                        last,
+                        first,
+                        holder)
+                .list(session, row -> {
+                    Optional<DespatchAdvice> advice =
+                            numbers.computeIfAbsent(row.getString(7), new DespatchRepository(session)::adviceOf);
+                    return packing(
+                            row,
+                            new ItemLine.Shipment(
+                                    row.getLong(5),
+                                    names.getOrDefault(row.getString(6), ""),
+                                    advice.map(DespatchAdvice::order).orElse(""),
+                                    advice.map(DespatchAdvice::despatch).orElse("")));
+                })
+                .forEach(packings::put);
+        return packings;
+    }
+
+    private List<IndexRanges.Range<Packing>> presentPackings(String ref, int first, int last) {
+        Sql packed =
+                Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
+        Map<String, Packing> byUnit = new HashMap<>();
+        Sql.of(
+                        "SELECT u.id, COALESCE(c.sscc, u.id), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
+                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside WHERE ?",
+                        packed)
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Packing(row.getString(2), row.getString(3), ItemLine.Shipment.NONE)))
+                .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
+        return new RunRepository(session)
+                .unmarkedWhere(packed).stream()
+                        .map(ItemRun::run)
+                        .map(run -> new IndexRanges.Range<>(
+                                run.first(),
+                                run.last(),
+                                byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
+                        .toList();
+    }
+
+    private static IndexRanges.Range<Packing> packing(ResultSet row, ItemLine.Shipment shipment) throws SQLException {
+        return new IndexRanges.Range<>(
+                row.getInt(1), row.getInt(2), new Packing(row.getString(3), row.getString(4), shipment));
+    }
+}

@@ -1,0 +1,43 @@
+package com.jitrace.app.channel.casefacts;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import org.hibernate.Session;
+
+/** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
+public record VisitedItemQueries(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("case_item");
+
+    /** How the item came to its holder. */
+    public ItemLine line(CheckedItem item) {
+        return new ItemLineQueries(session, "", CaseFactQueries.names(session))
+                .of(List.of(new ItemLineQueries.Stretch(
+                        item.ref(),
+                        item.index(),
+                        item.index(),
+                        List.of(),
+                        item.way().holder())))
+                .getFirst();
+    }
+
+    public void add(long alert, List<CheckedItem> items) {
+        Sql.insert(
+                session,
+                "INSERT INTO case_item (alert_id, ref, item_index, holder)",
+                items.stream()
+                        .map(item -> List.of(
+                                alert, item.ref(), item.index(), item.way().holder()))
+                        .toList(),
+                "");
+    }
+
+    static Sql of(Alert alert) {
+        return Sql.of(
+                "SELECT ref, item_index AS first_index, item_index AS last_index, ? AS places, holder FROM case_item WHERE alert_id = ?",
+                String.join(" ", alert.finding().extent().places()),
+                alert.id());
+    }
+}

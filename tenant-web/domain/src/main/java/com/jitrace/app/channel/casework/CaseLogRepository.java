@@ -1,0 +1,50 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import java.util.function.Function;
+import org.hibernate.Session;
+
+/** The timeline of one case, in the caller's transaction on the brand's database. */
+public record CaseLogRepository(Session session, long alert) {
+    /** A case with so many steps takes only its decision and a pending answer. */
+    public static final int ENTRIES_MAX = 200;
+
+    /** Returns the entry's number. */
+    public long add(CaseEntry entry) {
+        Sql.of(
+                        "INSERT INTO case_entry (alert_id, kind, who, subject, words, written_at) VALUES (?)",
+                        List.of(alert, entry.step().name(), entry.who(), entry.subject(), entry.words(), entry.at()))
+                .execute(session);
+        return Sql.of("SELECT LAST_INSERT_ID()").number(session);
+    }
+
+    /** Oldest first. */
+    List<CaseEntry> all() {
+        return Sql.of(
+                        "SELECT kind, who, subject, words, written_at FROM case_entry WHERE alert_id = ? ORDER BY id",
+                        alert)
+                .list(
+                        session,
+                        row -> new CaseEntry(
+                                CaseStep.valueOf(row.getString(1)),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                row.getLong(5)));
+    }
+
+    /** Runs a step on the locked alert, if it exists and has room for it. It must begin the transaction, so that it sees what others have just done. */
+    public CaseOutcome step(Function<Alert, CaseOutcome> work) {
+        return new AlertRepository(session)
+                .lock(alert)
+                .map(locked -> Sql.of("SELECT COUNT(*) FROM case_entry WHERE alert_id = ?", alert)
+                                        .number(session)
+                                < ENTRIES_MAX
+                        ? work.apply(locked)
+                        : CaseOutcome.TOO_MANY_ENTRIES)
+                .orElse(CaseOutcome.NOT_FOUND);
+    }
+}

@@ -1,0 +1,100 @@
+package com.jitrace.app.channel.question;
+
+import com.jitrace.app.channel.casefacts.CheckPlace;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.ItemNumbers;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The questions in a brand's or a partner's database, in the caller's transaction. */
+record CaseQuestionRepository(Session session) {
+    /** Stands for the alert in the partner's copy, which does not tell of the brand's cases. */
+    static final long RECEIVED = 0;
+
+    void add(BrandQuestion question, long alert, String askedBy) {
+        BrandQuestion.AskedGoods goods = question.goods();
+        Sql.of(
+                        "INSERT INTO case_question (id, alert_id, asked_by, party, brand_name, product_name, lot, items, words, asked_at) VALUES (?)",
+                        List.of(
+                                question.id(),
+                                alert,
+                                askedBy,
+                                question.party(),
+                                question.brand(),
+                                goods.product(),
+                                goods.lot(),
+                                goods.items(),
+                                question.words(),
+                                question.askedAt()))
+                .execute(session);
+        for (ItemLine line : goods.lines()) {
+            Sql.of(
+                            "INSERT INTO case_question_item (question_id, ref, first_index, last_index, case_number, pallet_number, shipped_at, places, areas) VALUES (?)"
+                                    + " ON DUPLICATE KEY UPDATE ref = ref",
+                            List.of(
+                                    question.id(),
+                                    line.items().ref(),
+                                    line.items().first(),
+                                    line.items().last(),
+                                    line.caseNumber(),
+                                    line.palletNumber(),
+                                    line.shipment().at(),
+                                    CheckPlace.write(CheckPlace.regions(line.places())),
+                                    CheckPlace.write(line.places())))
+                    .execute(session);
+        }
+    }
+
+    Optional<BrandQuestion> find(String id) {
+        return where(Sql.of("id = ?", id)).stream().findFirst();
+    }
+
+    /** @param condition with order and limit */
+    List<BrandQuestion> where(Sql condition) {
+        return Sql.of("SELECT * FROM case_question WHERE ?", condition)
+                .list(
+                        session,
+                        row -> new BrandQuestion(
+                                row.getString("id"),
+                                row.getString("party"),
+                                row.getString("brand_name"),
+                                new BrandQuestion.AskedGoods(
+                                        row.getString("product_name"),
+                                        row.getString("lot"),
+                                        row.getInt("items"),
+                                        lines(row.getString("id"))),
+                                row.getString("words"),
+                                row.getLong("asked_at"),
+                                row.getString("answer"),
+                                row.getLong("answered_at")));
+    }
+
+    /** Locks the question; false when it has an answer already. */
+    boolean answer(String id, String words, long at) {
+        boolean open = !Sql.of("SELECT id FROM case_question WHERE id = ? AND answered_at = 0 FOR UPDATE", id)
+                .texts(session)
+                .isEmpty();
+        if (open) {
+            Sql.of("UPDATE case_question SET answer = ?, answered_at = ? WHERE id = ?", words, at, id)
+                    .execute(session);
+        }
+        return open;
+    }
+
+    private List<ItemLine> lines(String id) {
+        return Sql.of(
+                        "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
+                        id)
+                .list(
+                        session,
+                        row -> new ItemLine(
+                                new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(3)),
+                                row.getString(4),
+                                row.getString(5),
+                                new ItemLine.Shipment(row.getLong(6), "", "", ""),
+                                CheckPlace.read(row.getString(7)),
+                                ""));
+    }
+}

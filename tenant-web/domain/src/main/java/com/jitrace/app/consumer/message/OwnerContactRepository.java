@@ -1,0 +1,123 @@
+package com.jitrace.app.consumer.message;
+
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
+import com.jitrace.chain.entry.ItemName;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** The table of contacts, in the caller's transaction on a brand's database. */
+record OwnerContactRepository(Session session) {
+    /** After these acts an item has no owner. */
+    static final Set<String> RELEASING_ACTS = Set.of("renounce", "void");
+
+    static final Set<String> ENDING_ACTS = Stream.concat(RELEASING_ACTS.stream(), Stream.of("transfer", "recover"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** With another index of rm_event, the database reads all steps of the batch for each contact. */
+    private static final Sql OWNERSHIP_ENDED = Sql.of(
+            "EXISTS (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_span)"
+                    + " WHERE e.ref = c.ref AND e.span_level = 0 AND e.act IN (?) AND e.first_index = c.item_index AND e.leaf_index > c.since_leaf)",
+            ENDING_ACTS);
+
+    static Sql about(ItemName item) {
+        return Sql.of("ref = ? AND item_index = ?", item.batch(), item.index());
+    }
+
+    /** Oldest first. Those of former owners are left out, even before they are erased. */
+    List<Contact> where(Sql condition) {
+        return Sql.of("SELECT c.* FROM owner_contact c WHERE (?) AND NOT ? ORDER BY id", condition, OWNERSHIP_ENDED)
+                .list(session, OwnerContactRepository::contact);
+    }
+
+    /** The same without addresses, for audiences of any size. */
+    List<OwnerMessageRepository.Target> audience(Sql condition) {
+        return Sql.of(
+                        "SELECT id, ref, item_index, recipient, medium FROM owner_contact c WHERE confirmed AND (?) AND NOT ?",
+                        condition,
+                        OWNERSHIP_ENDED)
+                .list(
+                        session,
+                        row -> new OwnerMessageRepository.Target(
+                                row.getLong(1),
+                                new ItemName(row.getString(2), row.getInt(3)),
+                                row.getString(4),
+                                Contact.Medium.valueOf(row.getString(5))));
+    }
+
+    private static Contact contact(ResultSet row) throws SQLException {
+        return new Contact(
+                row.getLong("id"),
+                new ItemName(row.getString("ref"), row.getInt("item_index")),
+                row.getString("code"),
+                Contact.Medium.valueOf(row.getString("medium")),
+                row.getString("address"),
+                row.getString("recipient"),
+                row.getString("token"),
+                Language.ofStored(row.getString("language")),
+                row.getBoolean("confirmed"),
+                row.getBoolean("news"));
+    }
+
+    /** Adds a contact of the item's present owner. It takes over the confirmation of the same recipient, and the owner's choice of news. */
+    Contact add(
+            OwnableItem item,
+            Contact.Medium medium,
+            String address,
+            String recipient,
+            Language language,
+            String newToken) {
+        eraseOfFormerOwners(item.name());
+        Optional<Contact> known =
+                where(Sql.of("recipient = ?", recipient)).stream().findFirst();
+        boolean confirmed = medium == Contact.Medium.PUSH
+                || known.filter(Contact::confirmed).isPresent();
+        boolean news = where(about(item.name())).stream().anyMatch(Contact::news);
+        long since = item.verdict().owner().orElseThrow().since().leafIndex();
+        Sql.of(
+                        "INSERT INTO owner_contact (ref, item_index, code, since_leaf, medium, address, recipient, token, language, confirmed, news, created_at) VALUES (?) ON DUPLICATE KEY UPDATE language = ?",
+                        List.of(
+                                item.name().batch(),
+                                item.name().index(),
+                                item.issued().code().value(),
+                                since,
+                                medium.name(),
+                                address,
+                                recipient,
+                                known.map(Contact::token).orElse(newToken),
+                                language.stored(),
+                                confirmed,
+                                news,
+                                item.now()),
+                        language.stored())
+                .execute(session);
+        return Sql.of("SELECT * FROM owner_contact WHERE ? AND recipient = ? FOR UPDATE", about(item.name()), recipient)
+                .list(session, OwnerContactRepository::contact)
+                .getFirst();
+    }
+
+    void keepNewest(ItemName item, Contact.Medium medium, int count) {
+        erase(where(Sql.of("? AND medium = ?", about(item), medium.name())).reversed().stream()
+                .skip(count)
+                .map(Contact::id)
+                .toList());
+    }
+
+    void eraseOfFormerOwners(ItemName item) {
+        erase(Sql.of("SELECT id FROM owner_contact c WHERE ? AND ?", about(item), OWNERSHIP_ENDED)
+                .list(session, row -> row.getLong(1)));
+    }
+
+    void erase(List<Long> ids) {
+        if (!ids.isEmpty()) {
+            Sql.of("DELETE FROM owner_contact WHERE id IN (?)", ids).execute(session);
+        }
+    }
+}

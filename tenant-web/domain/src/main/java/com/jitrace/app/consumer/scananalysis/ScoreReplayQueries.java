@@ -1,0 +1,69 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.function.Consumer;
+import org.hibernate.Session;
+
+/** Scores a brand's stored days of checks again under other thresholds, item by item, in the caller's transaction. */
+public record ScoreReplayQueries(Session session, Thresholds thresholds) {
+    /** The highest that an item's checks have reached. */
+    public record Peak(String ref, int index, int checks, double points, Level level) {
+        public long wholePoints() {
+            return Math.round(points);
+        }
+    }
+
+    /** Gives the peak of each item that was checked from this day on. The receiver must not use the session. */
+    public void each(long firstEpochDay, Consumer<Peak> receiver) {
+        Replay replay = new Replay(thresholds, receiver);
+        Sql.of(
+                        "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place), checks, wrong_inner_codes, second_claims"
+                                + " FROM item_check_day FORCE INDEX (PRIMARY) WHERE epoch_day >= ? ORDER BY ref, item_index, epoch_day",
+                        firstEpochDay)
+                .stream(session, replay::read)
+                .ifPresent(receiver);
+    }
+
+    private static final class Replay {
+        private final Thresholds thresholds;
+        private final Consumer<Peak> receiver;
+        private Peak peak = new Peak("", -1, 0, 0, Level.NONE);
+        private Score score = Score.ZERO;
+
+        Replay(Thresholds thresholds, Consumer<Peak> receiver) {
+            this.thresholds = thresholds;
+            this.receiver = receiver;
+        }
+
+        /** Returns the peak of the row's item so far, and hands on that of the item before. */
+        Peak read(ResultSet row) throws SQLException {
+            String ref = row.getString(1);
+            int index = row.getInt(2);
+            if (index != peak.index() || !ref.equals(peak.ref())) {
+                if (peak.index() >= 0) {
+                    receiver.accept(peak);
+                }
+                peak = new Peak(ref, index, 0, 0, Level.NONE);
+                score = Score.ZERO;
+            }
+            score = score.on(row.getLong(3));
+            boolean beforeRelease = row.getString(4).equals(ItemState.ISSUED);
+            int checks = row.getInt(6);
+            add(new Addition.Reader(row.getString(5)), checks, beforeRelease);
+            add(Addition.HiddenCode.WRONG, row.getInt(7), beforeRelease);
+            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt(8), beforeRelease);
+            Level highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
+            peak = new Peak(ref, index, peak.checks() + checks, Math.max(peak.points(), score.total()), highest);
+            return peak;
+        }
+
+        private void add(Addition addition, int times, boolean beforeRelease) {
+            for (int i = 0; i < times; i++) {
+                score = score.plus(addition, beforeRelease, thresholds);
+            }
+        }
+    }
+}

@@ -1,0 +1,305 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.step.EventHold;
+import com.jitrace.app.exchange.epcis.step.EventStep;
+import com.jitrace.app.exchange.epcis.step.StepPlan;
+import com.jitrace.app.exchange.epcis.step.StoredOnly;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.exchange.epcis.store.LongRowRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** The rows of one capture, in the caller's session. */
+record EpcisCaptureRepository(Session session, long number) {
+    private static final int RANGE_PLACES_MIN = 32;
+
+    static Optional<EpcisCaptureRepository> of(Session session, String id) {
+        return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
+                .list(session, row -> new EpcisCaptureRepository(session, row.getLong(1)))
+                .stream()
+                .findFirst();
+    }
+
+    Capture read(int errorsMax) {
+        return Sql.of(
+                        "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> ''), (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED'), events_noted FROM epcis_capture c WHERE number = ?",
+                        number)
+                .list(
+                        session,
+                        row -> new Capture(
+                                row.getString(1),
+                                Capture.OnError.valueOf(row.getString(2)),
+                                row.getLong(3),
+                                row.getLong(4),
+                                row.getInt(5),
+                                row.getInt(6),
+                                row.getInt(7),
+                                row.getInt(9),
+                                row.getInt(10),
+                                row.getBoolean(8),
+                                faults(true, errorsMax),
+                                Stream.concat(waits(errorsMax).stream(), faults(false, errorsMax).stream())
+                                        .limit(errorsMax)
+                                        .toList(),
+                                notes()))
+                .getFirst();
+    }
+
+    private List<EventFault> faults(boolean refuses, int rowsMax) {
+        return Sql.of(
+                        "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? AND code NOT LIKE ? ORDER BY place, code LIMIT ?",
+                        number,
+                        refuses,
+                        StoredOnly.PREFIX + "%",
+                        rowsMax)
+                .list(session, EpcisCaptureRepository::fault);
+    }
+
+    static EventFault fault(ResultSet row) throws SQLException {
+        return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
+    }
+
+    private List<EventFault> waits(int rowsMax) {
+        return Sql.of(
+                        "SELECT place, code, CONCAT('The event waits. ', detail) FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
+                        number,
+                        rowsMax)
+                .list(session, EpcisCaptureRepository::fault);
+    }
+
+    private List<Capture.StoredReason> notes() {
+        return Sql.of(
+                        "SELECT MIN(place), code, MIN(detail), COUNT(*) FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
+                        number,
+                        StoredOnly.PREFIX + "%")
+                .list(session, row -> new Capture.StoredReason(fault(row), row.getInt(4)));
+    }
+
+    /** Warnings and notes, by the place of their event. */
+    Map<Integer, List<EventFault>> remarks() {
+        return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
+                .list(session, EpcisCaptureRepository::fault)
+                .stream()
+                .collect(Collectors.groupingBy(EventFault::event));
+    }
+
+    boolean isStored() {
+        return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE number = ? AND state = 'STORED'", number)
+                        .number(session)
+                > 0;
+    }
+
+    /** @param table of the running capture */
+    Set<Integer> places(String table, String condition) {
+        return Set.copyOf(Sql.of("SELECT place FROM " + table + " WHERE capture = ? AND " + condition, number)
+                .list(session, row -> row.getInt(1)));
+    }
+
+    List<String> keys(List<EventStep> steps) {
+        return Sql.of(
+                        "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
+                        number,
+                        atPlacesOf(steps))
+                .list(session, row -> KeptEvent.key(row.getString(1), row.getBoolean(2)));
+    }
+
+    void markStoredBefore(Collection<Integer> places) {
+        Sql.of("UPDATE epcis_pending SET stored_before = TRUE WHERE capture = ? AND place IN (?)", number, places)
+                .execute(session);
+    }
+
+    boolean hasErrors() {
+        return !faults(true, 1).isEmpty();
+    }
+
+    void set(String columns, Object... values) {
+        Sql.of("UPDATE epcis_capture SET ? WHERE number = ?", Sql.of(columns, values), number)
+                .execute(session);
+    }
+
+    void add(Map<Integer, KeptEvent> events) {
+        List<List<Object>> rows = new ArrayList<>();
+        events.forEach((place, event) ->
+                rows.add(List.of(event.text(), event.id(), event.hash(), event.declaresError(), number, place)));
+        LongRowRepository.insert(session, "INSERT INTO epcis_pending (" + EpcisEventRepository.KEPT_COLUMNS + ", capture, place)", rows);
+    }
+
+    long pendingBytes() {
+        return Sql.of("SELECT COALESCE(SUM(LENGTH(body)), 0) FROM epcis_pending WHERE capture = ?", number)
+                .number(session);
+    }
+
+    /** By their place in the document. */
+    Map<Integer, KeptEvent> pending(Sql condition) {
+        Map<Integer, KeptEvent> all = new TreeMap<>();
+        Sql.of(
+                "SELECT " + EpcisEventRepository.KEPT_COLUMNS + ", place FROM epcis_pending WHERE capture = ? AND ?",
+                number,
+                condition)
+                .stream(session, row -> {
+            all.put(row.getInt(5), EpcisEventRepository.kept(row));
+            return true;
+        });
+        return all;
+    }
+
+    /** The pending events that may have a position, and are neither refused nor waiting. */
+    Map<Integer, KeptEvent> withPositions() {
+        return pending(Sql.of(
+                "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
+                        + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
+                number));
+    }
+
+    /** These remarks say more about their events than the notes so far. */
+    void replaceNotes(List<EventFault> remarks, long now) {
+        if (!remarks.isEmpty()) {
+            Sql.of(
+                            "DELETE FROM epcis_fault WHERE capture = ? AND place IN (?) AND code LIKE ?",
+                            number,
+                            remarks.stream().map(EventFault::event).toList(),
+                            StoredOnly.PREFIX + "%")
+                    .execute(session);
+            warn(remarks, now);
+        }
+    }
+
+    void addSteps(List<StepPlan.Planned> steps) {
+        LongRowRepository.insert(
+                session,
+                "INSERT INTO epcis_step (capture, place, act, wave, step)",
+                steps.stream()
+                        .map(one -> List.of(
+                                number,
+                                one.step().place(),
+                                one.step().kind().name(),
+                                one.wave(),
+                                one.step().text()))
+                        .toList());
+    }
+
+    List<EventStep> steps(Sql condition) {
+        return Sql.of("SELECT step FROM epcis_step WHERE capture = ? AND ? ORDER BY place", number, condition)
+                .list(session, row -> EventStep.read(row.getString(1)));
+    }
+
+    List<EventStep> nextWave() {
+        return steps(Sql.of(
+                "state = 'OPEN' AND wave = ?",
+                Sql.of("SELECT MIN(wave) FROM epcis_step WHERE capture = ? AND state = 'OPEN'", number)
+                        .number(session)));
+    }
+
+    /** @param steps of one act */
+    void setSteps(List<EventStep> steps, String columns, Object... values) {
+        Sql.of(
+                        "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND ?",
+                        Sql.of(columns, values),
+                        number,
+                        steps.isEmpty() ? "" : steps.getFirst().kind().name(),
+                        atPlacesOf(steps))
+                .execute(session);
+    }
+
+    /** As ranges, because most events of a wave follow each other, and the database looks up each member of a list alone. */
+    private static Sql atPlacesOf(List<EventStep> steps) {
+        BitSet places = new BitSet();
+        steps.forEach(step -> places.set(step.place()));
+        List<Sql> conditions = new ArrayList<>();
+        List<Integer> scattered = new ArrayList<>();
+        int first = places.nextSetBit(0);
+        while (first >= 0) {
+            int end = places.nextClearBit(first);
+            if (end - first >= RANGE_PLACES_MIN) {
+                conditions.add(Sql.of("place BETWEEN ? AND ?", first, end - 1));
+            } else {
+                IntStream.range(first, end).forEach(scattered::add);
+            }
+            first = places.nextSetBit(end);
+        }
+        conditions.add(Sql.of("place IN (?)", scattered));
+        return Sql.of("(?)", Sql.joined(" OR ", conditions));
+    }
+
+    /** Leaves these events out. */
+    void refuse(List<EventFault> errors, long now) {
+        hold(errors.stream().map(EventHold::refused).toList(), now);
+    }
+
+    /** Drops the steps of these events, unless they move a part of their goods. An event that is stored already cannot be refused, and waits for a person. */
+    void hold(List<EventHold> found, long now) {
+        if (found.isEmpty()) {
+            return;
+        }
+        Set<Integer> stored = places("epcis_pending", "stored_before");
+        List<EventHold> holds = found.stream()
+                .map(one -> one.refuses() && stored.contains(one.place())
+                        ? new EventHold(one.fault(), EventHold.Cause.PERSON)
+                        : one)
+                .toList();
+        note(
+                true,
+                holds.stream().filter(EventHold::refuses).map(EventHold::fault).toList(),
+                now);
+        LongRowRepository.insert(
+                session,
+                "REPLACE INTO epcis_hold (capture, " + OpenEventRepository.HOLD_COLUMNS + ")",
+                holds.stream().map(one -> OpenEventRepository.values(number, one)).toList());
+        Sql.of(
+                        "DELETE FROM epcis_step WHERE capture = ? AND state <> 'DONE' AND place IN (?)",
+                        number,
+                        holds.stream()
+                                .filter(one -> one.rest().isEmpty())
+                                .map(EventHold::place)
+                                .toList())
+                .execute(session);
+    }
+
+    Map<Integer, EventHold> holds() {
+        return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
+                .list(session, OpenEventRepository::hold)
+                .stream()
+                .collect(Collectors.toMap(EventHold::place, hold -> hold));
+    }
+
+    void delete() {
+        Sql.of("DELETE FROM epcis_fault WHERE capture = ?", number).execute(session);
+        Sql.of("DELETE FROM epcis_capture WHERE number = ?", number).execute(session);
+    }
+
+    void warn(List<EventFault> warnings, long now) {
+        note(false, warnings, now);
+    }
+
+    private void note(boolean refuses, List<EventFault> faults, long now) {
+        Sql.insert(
+                session,
+                "INSERT INTO epcis_fault (capture, refuses, place, code, detail, found_at)",
+                faults.stream()
+                        .map(one -> List.of(number, refuses, one.event(), one.code(), one.detail(), now))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE place = place");
+    }
+
+    void drop(Sql condition) {
+        for (String table : List.of("epcis_pending", "epcis_step", "epcis_hold")) {
+            Sql.of("DELETE FROM " + table + " WHERE capture = ? AND ?", number, condition)
+                    .execute(session);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The table of receipts, in one session. */
+record RouteReceiptRepository(Session session) {
+    Optional<RouteReceipt> find(String id) {
+        return list(Sql.of("id = ?", Sql.ascii(id)), 0).stream().findFirst();
+    }
+
+    List<RouteReceipt> list(Sql condition, int offset) {
+        return where(Sql.of(
+                "? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
+                condition,
+                ManagingRoutes.RECEIPTS_LISTED_MAX,
+                offset));
+    }
+
+    List<RouteReceipt> where(Sql conditionAndOrder) {
+        return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder).list(session, RouteReceiptRepository::read);
+    }
+
+    void queue(String id) {
+        Sql.of("UPDATE route_receipt SET state = 'QUEUED' WHERE id = ? AND state IN ('FAILED', 'SKIPPED')", id)
+                .execute(session);
+    }
+
+    void write(RouteReceipt receipt) {
+        RouteDocument document = receipt.document();
+        DocumentOutcome outcome = receipt.outcome();
+        Sql.of(
+                        "REPLACE INTO route_receipt (id, route_id, name, arrival, content, state, count, submissions, capture, faults, changed_at) VALUES (?)",
+                        List.of(
+                                document.id(),
+                                receipt.routeId(),
+                                document.name(),
+                                document.arrival(),
+                                document.content(),
+                                outcome.state().name(),
+                                outcome.count(),
+                                RouteJson.write(outcome.submissions()),
+                                outcome.capture(),
+                                RouteJson.write(outcome.faults()),
+                                receipt.changedAt()))
+                .execute(session);
+    }
+
+    private static RouteReceipt read(ResultSet row) throws SQLException {
+        return new RouteReceipt(
+                row.getString("route_id"),
+                new RouteDocument(
+                        row.getString("id"), row.getString("name"), row.getString("arrival"), row.getString("content")),
+                new DocumentOutcome(
+                        DocumentOutcome.State.valueOf(row.getString("state")),
+                        row.getInt("count"),
+                        RouteJson.list(row.getString("submissions"), Long[].class),
+                        row.getString("capture"),
+                        RouteJson.list(row.getString("faults"), RouteFault[].class)),
+                row.getLong("changed_at"));
+    }
+
+    /** By route. Refused EPCIS events are tasks of their own. */
+    Map<String, Long> countFailed(long since) {
+        return Sql.of(
+                        "SELECT route_id, COUNT(*) FROM route_receipt WHERE route_id IN (SELECT id FROM route) AND state = 'FAILED' AND capture = '' AND NOT dismissed AND changed_at > ? GROUP BY route_id",
+                        since)
+                .sums(session);
+    }
+
+    void dismissFailed(String route) {
+        Sql.of("UPDATE route_receipt SET dismissed = TRUE WHERE route_id = ? AND state = 'FAILED'", route)
+                .execute(session);
+    }
+}

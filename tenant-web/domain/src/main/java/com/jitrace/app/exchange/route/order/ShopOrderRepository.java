@@ -1,0 +1,83 @@
+package com.jitrace.app.exchange.route.order;
+
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteDocument;
+import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.spi.connector.TradeDocument;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The table of shop orders, in one session. Changes are made with the order's route locked. */
+record ShopOrderRepository(Session session) {
+    Optional<ShopOrder> find(String id) {
+        return where(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
+    }
+
+    List<ShopOrder> where(Sql conditionAndOrder) {
+        return Sql.of("SELECT * FROM shop_order WHERE ?", conditionAndOrder).list(session, ShopOrderRepository::read);
+    }
+
+    void write(
+            Route route,
+            RouteDocument document,
+            TradeDocument.Order order,
+            List<ShopOrder.OrderedProduct> products,
+            long now) {
+        ShopOrder.State state =
+                order.cancelled() || products.isEmpty() ? ShopOrder.State.CANCELLED : ShopOrder.State.OPEN;
+        Sql.of(
+                        "INSERT INTO shop_order (id, route_id, shop_id, number, region, products, state, created_at, links, submissions, faults)"
+                                + " VALUES (?, '[]', '[]', '[]') ON DUPLICATE KEY UPDATE region = VALUES(region), products = VALUES(products), state = VALUES(state)",
+                        List.of(
+                                document.id(),
+                                route.id(),
+                                order.id(),
+                                document.name(),
+                                order.destination().province(),
+                                RouteJson.write(products),
+                                state.name(),
+                                now))
+                .execute(session);
+    }
+
+    void packed(String id, String region, List<String> links, List<Long> submissions) {
+        Sql.of(
+                        "UPDATE shop_order SET state = 'PENDING', region = ?, links = ?, submissions = ?, faults = '[]' WHERE id = ?",
+                        region,
+                        RouteJson.write(links),
+                        RouteJson.write(submissions),
+                        id)
+                .execute(session);
+    }
+
+    void change(String id, ShopOrder.State state, List<RouteFault> faults) {
+        Sql.of("UPDATE shop_order SET state = ?, faults = ? WHERE id = ?", state.name(), RouteJson.write(faults), id)
+                .execute(session);
+    }
+
+    void postpone(String id, long until) {
+        Sql.of("UPDATE shop_order SET failures = failures + 1, due_at = ? WHERE id = ?", until, id)
+                .execute(session);
+    }
+
+    private static ShopOrder read(ResultSet row) throws SQLException {
+        return new ShopOrder(
+                row.getString("id"),
+                row.getString("route_id"),
+                row.getString("shop_id"),
+                row.getString("number"),
+                row.getString("region"),
+                RouteJson.list(row.getString("products"), ShopOrder.OrderedProduct[].class),
+                ShopOrder.State.valueOf(row.getString("state")),
+                RouteJson.list(row.getString("links"), String[].class),
+                RouteJson.list(row.getString("submissions"), Long[].class),
+                RouteJson.list(row.getString("faults"), RouteFault[].class),
+                row.getInt("failures"),
+                row.getLong("created_at"));
+    }
+}

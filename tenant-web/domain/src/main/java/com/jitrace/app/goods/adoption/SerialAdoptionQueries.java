@@ -1,0 +1,70 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lists the signed-in brand's adoptions. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class SerialAdoptionQueries {
+    public static final int ROWS_MAX = 50;
+
+    /** @param certified whether the chain has the batch, so that its serials are found */
+    public record ListedAdoption(Adoption adoption, String product, boolean certified) {}
+
+    private final UnitOfWork unitOfWork;
+    private final Catalogue catalogue;
+    private final ReadModelQueries readModelQueries;
+
+    @Inject
+    SerialAdoptionQueries(UnitOfWork unitOfWork, Catalogue catalogue, ReadModelQueries readModelQueries) {
+        this.unitOfWork = unitOfWork;
+        this.catalogue = catalogue;
+        this.readModelQueries = readModelQueries;
+    }
+
+    /** Newest first. */
+    public List<ListedAdoption> list(int offset) {
+        return where(Sql.of(
+                "state IN ('INDEXING', 'SENT') ORDER BY created_at DESC, ref LIMIT ? OFFSET ?", ROWS_MAX, offset));
+    }
+
+    public ListRows<ListedAdoption> page(ListQuery query) {
+        return unitOfWork
+                .inOwnDatabase(session -> new SerialAdoptionRepository(session).listed(query))
+                .load(refs -> where(SqlList.inOrder("ref", refs)));
+    }
+
+    private List<ListedAdoption> where(Sql condition) {
+        return unitOfWork.inOwnDatabase(session -> new SerialAdoptionRepository(session)
+                .where(condition).stream()
+                        .map(one -> new ListedAdoption(
+                                one,
+                                catalogue
+                                        .find(session, one.productId())
+                                        .map(Product::name)
+                                        .orElse(""),
+                                readModelQueries.batch(session, one.ref()).isPresent()))
+                        .toList());
+    }
+
+    /** Whether the items of this batch have adopted serials. */
+    public boolean has(String ref) {
+        return unitOfWork
+                .inOwnDatabase(session -> new SerialAdoptionRepository(session).find(Sql.ascii(ref)))
+                .isPresent();
+    }
+}

@@ -1,0 +1,53 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Every item has a hidden code in theory. Its label can have one only if an approved export or print order included it. */
+@ApplicationScoped
+public class HiddenCodeRangeRepository {
+    public static final List<String> EXPORTED_TABLES = List.of("hidden_code_range");
+
+    private static final QueryCache.Query<List<IndexRange>> OF_BATCH = new QueryCache.Query<>("hidden_code_range");
+
+    private record IndexRange(int first, int last) {}
+
+    private final Databases databases;
+    private final QueryCache cache;
+
+    @Inject
+    HiddenCodeRangeRepository(Databases databases, QueryCache cache) {
+        this.databases = databases;
+        this.cache = cache;
+    }
+
+    /** In the transaction of the approval. */
+    public static void add(Session session, String ref, int first, int last) {
+        Sql.of(
+                        "INSERT INTO hidden_code_range (ref, first_index, last_index) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
+                        ref,
+                        first,
+                        last)
+                .execute(session);
+    }
+
+    public boolean include(OrganisationId brand, String ref, int index) {
+        Sql ranges = Sql.of("SELECT first_index, last_index FROM hidden_code_range WHERE ref = ?", ref);
+        return databases
+                .read(
+                        brand,
+                        session -> cache.get(
+                                session,
+                                OF_BATCH,
+                                List.of(ref),
+                                () -> ranges.list(session, row -> new IndexRange(row.getInt(1), row.getInt(2)))))
+                .stream()
+                .anyMatch(range -> range.first() <= index && index <= range.last());
+    }
+}

@@ -1,0 +1,93 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.hibernate.Session;
+
+/** Queries on the reports about an organisation's deliveries, in the caller's transaction. */
+record DeliveryReportRepository(Session session) {
+    /** Most reports on one page, for open and closed ones each. */
+    static final int ROWS_MAX = 200;
+
+    /** The last shipment of some pieces. */
+    record Shipment(ItemEvent entry, Pieces.Stretch pieces) {}
+
+    Optional<DeliveryReport> find(String id) {
+        return Optional.ofNullable(session.find(DeliveryReport.class, id));
+    }
+
+    /** Newest first. */
+    List<DeliveryReport> open() {
+        return session.createQuery(
+                        "from DeliveryReport d where d.ended = '' order by d.reportedAt desc, d.ref, d.firstIndex",
+                        DeliveryReport.class)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** Closed reports, the most recently closed first. */
+    List<DeliveryReport> ended() {
+        return session.createQuery(
+                        "from DeliveryReport d where d.ended <> '' order by d.changedAt desc, d.ref, d.firstIndex",
+                        DeliveryReport.class)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** The pieces that this organisation reported like this as their receiver, in reports that are still open. */
+    Pieces reported(DeliveryReport.Kind kind, Pieces among) {
+        // Hibernate translates a query with a list parameter again each time, and each sale asks this
+        Sql any = Sql.of(
+                "SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = ? AND ref IN (?))",
+                kind.name(),
+                among.refs());
+        if (session.isJoinedToTransaction()) {
+            session.flush();
+        }
+        return any.number(session) == 0
+                ? Pieces.NONE
+                : Pieces.of(session
+                                .createQuery(
+                                        "from DeliveryReport d where d.ended = '' and d.byUs = false and d.kind = :kind"
+                                                + " and d.ref in (:refs)",
+                                        DeliveryReport.class)
+                                .setParameter("kind", kind.name())
+                                .setParameterList("refs", among.refs())
+                                .list()
+                                .stream()
+                                .map(row -> row.subject().pieces())
+                                .toList())
+                        .and(among);
+    }
+
+    /** The last matching shipment of each of these pieces; pieces without one are left out. */
+    List<Shipment> shipments(Pieces.Stretch pieces, Predicate<ItemEvent> wanted) {
+        List<Shipment> found = new ArrayList<>();
+        List<Run.Span> left = List.of(pieces.span());
+        List<ItemEvent> entries = session.createQuery(
+                        "from ItemEvent e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
+                                + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",
+                        ItemEvent.class)
+                .setParameter("ref", pieces.ref())
+                .setParameter("first", pieces.span().first())
+                .setParameter("last", pieces.span().last())
+                .list();
+        for (ItemEvent entry : entries) {
+            Run.Span sent = new Run.Span(entry.first(), entry.last());
+            if (wanted.test(entry)) {
+                left.forEach(span -> span.and(sent)
+                        .ifPresent(both -> found.add(new Shipment(entry, new Pieces.Stretch(pieces.ref(), both)))));
+                left = left.stream()
+                        .flatMap(span -> span.without(sent).stream())
+                        .toList();
+            }
+        }
+        return found;
+    }
+}

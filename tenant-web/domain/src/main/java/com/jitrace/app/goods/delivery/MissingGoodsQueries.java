@@ -1,0 +1,29 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemState;
+import org.hibernate.Session;
+
+/** Says which of an organisation's goods a receiver has reported missing, in the caller's transaction. */
+public record MissingGoodsQueries(Session session) {
+    /** Whether an open report names the item, and the record does not show that it has turned up. */
+    public boolean contains(String ref, int index, ItemState state) {
+        return state.status().equals(ItemState.RELEASED)
+                && session
+                        .createQuery(
+                                "from DeliveryReport d where d.ref = :ref and d.firstIndex <= :index and d.lastIndex >= :index"
+                                        + " and d.ended = '' and d.kind = 'MISSING'",
+                                DeliveryReport.class)
+                        .setParameter("ref", ref)
+                        .setParameter("index", index)
+                        .list()
+                        .stream()
+                        .anyMatch(report ->
+                                DeliveryState.of(report.subject(), state).isOpen());
+    }
+
+    /** The condition that an open report names some item of the batch. */
+    public static Sql anyOf(String ref) {
+        return Sql.of("EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING')", ref);
+    }
+}

@@ -1,0 +1,29 @@
+package com.jitrace.app.goods.despatch;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Finds despatches by the numbers on their paperwork, in the caller's transaction. */
+public record DespatchNumberQueries(Session session) {
+    /** The rows {@code id, number, orders} of the despatches whose number or order contains the text, newest first. */
+    public static Sql containing(String text) {
+        return Sql.of(
+                "SELECT id, number, REPLACE(orders, ?, ', '), FALSE FROM despatch WHERE number LIKE ? OR orders LIKE ? ORDER BY changed_at DESC",
+                "\n",
+                Sql.containing(text),
+                Sql.containing(text));
+    }
+
+    /** The despatches that this organisation sent with this number, or with the id in "number · id". Two receivers can have the same number. */
+    public List<Despatch> sentAs(String number) {
+        return Sql.of(
+                        "SELECT id FROM despatch WHERE by_us AND (number = ? OR id = ?)",
+                        number,
+                        Sql.ascii(number.substring(number.lastIndexOf('·') + 1).strip()))
+                .texts(session)
+                .stream()
+                .flatMap(id -> new DespatchRepository(session).find(id).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.goods.despatch;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lists the despatches from and to the user's organisation. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
+public class DespatchQueries {
+    public static final int ROWS_MAX = 50;
+
+    /** The roles that can mend a difference. */
+    public static final Set<Role> TRADERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+
+    private final UnitOfWork unitOfWork;
+
+    @Inject
+    DespatchQueries(UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
+    }
+
+    /**
+     * Those that differ, then the others, each with the latest change first.
+     *
+     * @param number a part of a despatch or order number, or ""
+     */
+    public List<Despatch> list(String number, boolean onlyDiffering, int offset) {
+        String like = Sql.containing(number.strip());
+        Sql wanted = Sql.of(onlyDiffering ? "differs = TRUE" : "TRUE")
+                .andIf(!number.isBlank(), "number LIKE ? OR orders LIKE ?", like, like);
+        return unitOfWork.inOwnDatabase(session -> new DespatchRepository(session)
+                .where(Sql.of(
+                        "? ORDER BY differs DESC, changed_at DESC, id DESC LIMIT ? OFFSET ?",
+                        wanted,
+                        ROWS_MAX,
+                        offset)));
+    }
+
+    public Optional<Despatch> find(String id) {
+        return unitOfWork.inOwnDatabase(session -> new DespatchRepository(session).find(id));
+    }
+
+    public ListRows<Despatch> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("despatch WHERE ?", SqlList.containing(query.text(), "number, orders")),
+                        "differs DESC, changed_at DESC, id DESC")
+                .sortable("despatch", "number")
+                .sortable("order", "orders")
+                .sortable("when", "created_at");
+        return unitOfWork
+                .inOwnDatabase(session -> list.keys(session, query))
+                .load(ids -> unitOfWork.inOwnDatabase(
+                        session -> new DespatchRepository(session).where(SqlList.inOrder("id", ids))));
+    }
+}

@@ -1,0 +1,174 @@
+package com.jitrace.app.goods.lot;
+
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.text.Spelling;
+import com.jitrace.chain.entry.AssignLot;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Lot;
+import com.jitrace.chain.entry.Release;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** A brand's production lots. The chain has a random id and a commitment; the label stays in the brand's database. */
+@ApplicationScoped
+public class LotRepository {
+    public static final int LABEL_CHARACTERS_MAX = 40;
+
+    /** The act that names the lot of released items. */
+    public static final String ASSIGNMENT = "assign-lot";
+
+    /**
+     * A lot.
+     *
+     * @param opening the statement that creates it on the chain, if it is new
+     */
+    public record Named(String id, Optional<Lot> opening) {
+        /** The statements that release these goods with the lot. */
+        public List<Statement> releasing(Goods goods, Details details) {
+            return opened(new Release(goods, Optional.of(id), details));
+        }
+
+        /** The statements that give the lot to goods that are released already. */
+        public List<Statement> assigning(Goods goods, Details details) {
+            return opened(new AssignLot(goods, id, details));
+        }
+
+        private List<Statement> opened(Statement use) {
+            return opening.isPresent() ? List.of(opening.get(), use) : List.of(use);
+        }
+    }
+
+    private final Clock clock;
+    private final Commitments commitments;
+    private final Ids ids;
+
+    @Inject
+    LotRepository(Clock clock, Commitments commitments, Ids ids) {
+        this.clock = clock;
+        this.commitments = commitments;
+        this.ids = ids;
+    }
+
+    public static boolean isLabel(String typed) {
+        return !tidy(typed).isEmpty() && tidy(typed).length() <= LABEL_CHARACTERS_MAX;
+    }
+
+    /** The product's lot with this label in any spelling, or a new one. */
+    public Named named(Session session, String product, String typed) {
+        String label = tidy(typed);
+        Optional<ProductionLot> known = find(session, product, label);
+        if (known.isPresent()) {
+            return new Named(known.get().id(), Optional.empty());
+        }
+        String id = ids.next();
+        session.persist(new ProductionLot(id, product, label, clock.millis()));
+        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("lot", label));
+        return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
+    }
+
+    /** The product's lot with this label in any spelling. */
+    public Optional<ProductionLot> find(Session session, String product, String typed) {
+        return session.createQuery(
+                        "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
+                .setParameter("product", product)
+                .setParameter("label", tidy(typed))
+                .uniqueResultOptional()
+                .or(() -> labelled(session, typed).stream()
+                        .filter(lot -> lot.productId().equals(product))
+                        .findFirst());
+    }
+
+    /** Gives a lot those of these days that it lacks; the others never change in passing. */
+    public void addDays(Session session, String id, LotDays days) {
+        ProductionLot lot = session.find(ProductionLot.class, id);
+        lot.date(lot.days().or(days));
+    }
+
+    /** The printed label of a lot, if this organisation knows it. */
+    public Optional<String> label(Session session, String id) {
+        return Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::label);
+    }
+
+    /** The lots with this label, of any product, oldest first. Capitals, widths and the kinds of blanks and dashes do not matter. */
+    public List<ProductionLot> labelled(Session session, String label) {
+        // stored labels may have any spelling, so the database only narrows them down to those with these letters and
+        // digits
+        String alike = tidy(label)
+                .chars()
+                .filter(c -> c < 0x80 && Character.isLetterOrDigit(c))
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining("%", "%", "%"));
+        return Sql.of(
+                        "SELECT id, label FROM production_lot WHERE label COLLATE utf8mb4_unicode_ci LIKE ? ORDER BY created_at, id",
+                        alike)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .filter(lot -> tidy(lot.getValue()).equalsIgnoreCase(tidy(label)))
+                .map(lot -> session.find(ProductionLot.class, lot.getKey()))
+                .toList();
+    }
+
+    /** Why a file's label that names no lot of the product should not open one. */
+    public static Optional<FieldFault> damagedBySpreadsheet(Session session, String product, String typed) {
+        String label = tidy(typed);
+        if (Table.isShortened(label)) {
+            return Optional.of(FieldFault.of("lot", "lots.shortened", label));
+        }
+        return !label.matches("[0-9]+")
+                ? Optional.empty()
+                : Sql.of(
+                                "SELECT label FROM production_lot WHERE product_id = ? AND label LIKE ?",
+                                product,
+                                "0%" + label)
+                        .texts(session)
+                        .stream()
+                        .filter(known -> known.matches("0+" + label))
+                        .findFirst()
+                        .map(known -> FieldFault.of("lot", "lots.zeros-lost", label, known)
+                                .withSuggestion(known));
+    }
+
+    /** The label as it is stored. */
+    public static String tidy(String label) {
+        return Spelling.plain(label).replaceAll("[\\p{Cc}\\s]+", " ").strip();
+    }
+
+    /** The lots of a product, newest first. */
+    public List<ProductionLot> of(Session session, String product) {
+        return session.createQuery(
+                        "from ProductionLot l where l.productId = :product order by l.createdAt desc",
+                        ProductionLot.class)
+                .setParameter("product", product)
+                .list();
+    }
+
+    @Produces
+    static FeatureUse useOfProductionLot() {
+        return new FeatureUse(Feature.LOTS, "SELECT 1 FROM production_lot");
+    }
+
+    /** The printed labels of these lots by their ids. */
+    public static Map<String, String> labels(Session session, Collection<String> ids) {
+        return Sql.of("SELECT id, label FROM production_lot WHERE id IN (?)", ids)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

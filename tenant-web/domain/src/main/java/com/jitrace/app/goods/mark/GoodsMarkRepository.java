@@ -1,0 +1,169 @@
+package com.jitrace.app.goods.mark;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Run;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** A brand's marks of goods, in the caller's transaction on its database. An item has one mark; its own goes before its product's. */
+public record GoodsMarkRepository(Session session) {
+    /** These hold no secrets, and go whole into the organisation's export. */
+    public static final List<String> EXPORTED_TABLES = List.of("goods_mark", "goods_mark_item");
+
+    /** For callers that cache what they read here. */
+    public static final List<String> TABLES = List.of("goods_mark", "goods_mark_item");
+
+    private static final String ITEMS = "goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id";
+
+    private record Row(int firstIndex, int lastIndex, long markId) {}
+
+    /** The condition that some item of this batch may have a mark. */
+    public static Sql anyOf(String ref, String productId) {
+        return Sql.of(
+                "(EXISTS (SELECT 1 FROM goods_mark_item WHERE ref = ?) OR ? IN (?))", ref, productId, testerProducts());
+    }
+
+    /** The rows {@code ref, first_index, last_index, mark_id, since} of lost and stolen items. */
+    public static Sql lostItems() {
+        return Sql.of("SELECT i.*, m.marked_at AS since FROM " + ITEMS + " WHERE m.mark IN ('LOST', 'STOLEN')");
+    }
+
+    /** The same for one mark. */
+    public static Sql lostItems(long id) {
+        return Sql.of("? AND m.id = ?", lostItems(), id);
+    }
+
+    /** The condition that a row with {@code ref, item_index, product_id} in this table is about a tester. */
+    public static Sql isTester(String table) {
+        return Sql.of(
+                "(" + table + ".product_id IN (?) OR EXISTS (SELECT 1 FROM " + ITEMS
+                        + " WHERE m.mark = 'TESTER' AND i.ref = " + table + ".ref AND " + table
+                        + ".item_index BETWEEN i.first_index AND i.last_index))",
+                testerProducts());
+    }
+
+    private static Sql testerProducts() {
+        return Sql.of("SELECT product_id FROM goods_mark WHERE product_id > '' AND lifted_at = 0");
+    }
+
+    public GoodsMark of(String ref, int index, String productId) {
+        return GoodsMark.valueOf(Sql.of(
+                        "SELECT COALESCE((SELECT m.mark FROM " + ITEMS
+                                + " WHERE i.ref = ? AND i.first_index <= ? AND i.last_index >= ? LIMIT 1), IF(? IN (?), 'TESTER', 'NONE'))",
+                        ref,
+                        index,
+                        index,
+                        productId,
+                        testerProducts())
+                .texts(session)
+                .getFirst());
+    }
+
+    /** The lost and stolen items by batch. */
+    public Map<String, List<Run.Span>> newestLostRanges(int rangesMax) {
+        return Sql.of("? ORDER BY m.id DESC LIMIT ?", lostItems(), rangesMax)
+                .list(
+                        session,
+                        row -> new Pieces.Stretch(
+                                row.getString("ref"),
+                                new Run.Span(row.getInt("first_index"), row.getInt("last_index"))))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())));
+    }
+
+    /** The losses of which some items are not found yet. */
+    public List<MarkedGoods> losses() {
+        return where(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')"));
+    }
+
+    /** Those in force come first. */
+    List<MarkedGoods> newestFirst(Sql limit) {
+        return where(Sql.of("TRUE ORDER BY lifted_at > 0, id DESC ?", limit));
+    }
+
+    Optional<MarkedGoods> find(long id) {
+        return where(Sql.of("id = ?", id)).stream().findFirst();
+    }
+
+    List<MarkedGoods> where(Sql condition) {
+        return Sql.of(
+                        "SELECT m.*, (SELECT COALESCE(SUM(last_index - first_index + 1), 0) FROM goods_mark_item WHERE mark_id = m.id) AS items"
+                                + " FROM goods_mark m WHERE ?",
+                        condition)
+                .list(session, MarkedGoods.class);
+    }
+
+    /** Stores a new statement about items that have no mark, and returns its id. */
+    public long add(MarkedGoods marked, Pieces items) {
+        long id = Sql.of(
+                        "INSERT INTO goods_mark (mark, product_id, title, words, who, marked_at) VALUES (?)",
+                        List.of(
+                                marked.mark().name(),
+                                marked.productId(),
+                                marked.title(),
+                                marked.words(),
+                                marked.who(),
+                                marked.markedAt()))
+                .insertedId(session);
+        insert(id, items);
+        return id;
+    }
+
+    /** Takes their marks from these items, and returns how many had one. */
+    int remove(Pieces items, long now) {
+        int removed = 0;
+        for (String ref : new TreeSet<>(items.refs())) {
+            Map<Long, List<Pieces.Stretch>> byMark = Sql.of(
+                            "SELECT first_index, last_index, mark_id FROM goods_mark_item WHERE ref = ? FOR UPDATE",
+                            ref)
+                    .list(session, Row.class)
+                    .stream()
+                    .collect(Collectors.groupingBy(
+                            Row::markId,
+                            Collectors.mapping(
+                                    row -> new Pieces.Stretch(ref, new Run.Span(row.firstIndex(), row.lastIndex())),
+                                    Collectors.toList())));
+            Sql.of("DELETE FROM goods_mark_item WHERE ref = ?", ref).execute(session);
+            for (Map.Entry<Long, List<Pieces.Stretch>> mark : byMark.entrySet()) {
+                Pieces marked = Pieces.of(mark.getValue());
+                removed += marked.and(items).count();
+                insert(mark.getKey(), marked.without(items));
+            }
+        }
+        Sql.of(
+                        "UPDATE goods_mark SET lifted_at = ? WHERE product_id = '' AND lifted_at = 0 AND id NOT IN (SELECT mark_id FROM goods_mark_item)",
+                        now)
+                .execute(session);
+        return removed;
+    }
+
+    /** False if the product had no mark. */
+    boolean remove(String productId, long now) {
+        List<MarkedGoods> marks = where(Sql.of("product_id = ? AND product_id <> '' AND lifted_at = 0", productId));
+        marks.forEach(mark -> lift(mark.id(), now));
+        return !marks.isEmpty();
+    }
+
+    void lift(long id, long now) {
+        Sql.of("DELETE FROM goods_mark_item WHERE mark_id = ?", id).execute(session);
+        Sql.of("UPDATE goods_mark SET lifted_at = ? WHERE id = ? AND lifted_at = 0", now, id)
+                .execute(session);
+    }
+
+    private void insert(long id, Pieces items) {
+        Sql.insert(
+                session,
+                "INSERT INTO goods_mark_item (ref, first_index, last_index, mark_id)",
+                items.stretches().stream()
+                        .map(some -> List.of(
+                                some.ref(), some.span().first(), some.span().last(), id))
+                        .toList(),
+                "");
+    }
+}

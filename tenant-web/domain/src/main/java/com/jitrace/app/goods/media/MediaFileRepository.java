@@ -1,0 +1,83 @@
+package com.jitrace.app.goods.media;
+
+import com.jitrace.app.goods.media.kind.Kind;
+import jakarta.persistence.LockModeType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import org.hibernate.Session;
+
+/** Stores an organisation's files, in the caller's transaction on its database. A lock lets one transaction at a time add files. */
+final class MediaFileRepository {
+    /** A file that no saved record refers to is deleted after this time, when the next file is added. */
+    static final Duration UNNAMED_MAX = Duration.ofDays(7);
+
+    private static final int FORGOTTEN_AT_ONCE_MAX = 50;
+
+    private final Session session;
+    private final long now;
+    private final MediaSpace space;
+
+    /** Waits for other transactions that are adding files. */
+    MediaFileRepository(Session session, long now) {
+        this.session = session;
+        this.now = now;
+        this.space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
+    }
+
+    /**
+     * A file to add.
+     *
+     * @param hash SHA-256 of the content, 64 hex digits
+     * @param by account that uploaded it
+     */
+    record Item(String hash, Kind kind, long bytes, String by) {}
+
+    /** Stores the file; false when there is not enough space. The same file twice is stored once. */
+    boolean put(Item item, InputStream content) {
+        MediaFile known = session.find(MediaFile.class, item.hash());
+        if (known != null) {
+            known.takenAgain(now);
+            return true;
+        }
+        forget();
+        if (space.bytes() + item.bytes() > TakingFiles.SPACE_BYTES_MAX) {
+            return false;
+        }
+        session.persist(new MediaFile(item.hash(), item.kind(), item.bytes(), item.by(), now));
+        session.flush();
+        try {
+            Content.divide(content, (number, part) -> {
+                MediaPart row = new MediaPart(new MediaPart.Id(item.hash(), number), part);
+                session.persist(row);
+                session.flush();
+                session.detach(row);
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException("a file cannot be read again", e);
+        }
+        space.add(item.bytes());
+        return true;
+    }
+
+    /** Deletes old files to which no saved record refers. */
+    private void forget() {
+        long before = now - UNNAMED_MAX.toMillis();
+        session.createQuery(
+                        "from MediaFile f where f.namedAt = 0 and f.keptAt = 0 and f.addedAt < :before",
+                        MediaFile.class)
+                .setParameter("before", before)
+                .setMaxResults(FORGOTTEN_AT_ONCE_MAX)
+                // the lock keeps a transaction that is just now referring to one of the files from running in between
+                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                .list()
+                .forEach(file -> {
+                    session.createMutationQuery("delete from MediaPart p where p.id.hash = :hash")
+                            .setParameter("hash", file.hash())
+                            .executeUpdate();
+                    session.remove(file);
+                    space.free(file.bytes());
+                });
+    }
+}

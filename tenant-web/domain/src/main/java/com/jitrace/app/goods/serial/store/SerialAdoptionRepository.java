@@ -1,0 +1,132 @@
+package com.jitrace.app.goods.serial.store;
+
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** The adoptions of a brand with their blocks and trees, in the caller's session. */
+public record SerialAdoptionRepository(Session session) {
+    public static final List<String> EXPORTED_TABLES = List.of("serial_adoption");
+    public static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
+
+    public void add(Adoption one) {
+        Sql.of(
+                        "INSERT INTO serial_adoption (ref, anchor, product_id, gtin, with_gtin, guessable, party, count, state, created_at) VALUES (?)",
+                        List.of(
+                                one.ref(),
+                                one.anchor(),
+                                one.productId(),
+                                one.gtin(),
+                                one.withGtin(),
+                                one.guessable(),
+                                one.party(),
+                                one.count(),
+                                one.state().name(),
+                                one.createdAt()))
+                .execute(session);
+    }
+
+    public Optional<Adoption> find(String ref) {
+        return where(Sql.of("ref = ?", ref)).stream().findFirst();
+    }
+
+    public List<Adoption> where(Sql rest) {
+        return Sql.of("SELECT * FROM serial_adoption WHERE ?", rest).list(session, Adoption.class);
+    }
+
+    /** The serials of those that are not given up. */
+    public long count(Sql condition) {
+        return Sql.of("SELECT SUM(count) FROM serial_adoption WHERE state <> 'GIVEN_UP' AND ?", condition)
+                .number(session);
+    }
+
+    public void uploaded(String ref, int count) {
+        set(ref, Sql.of("state = 'INDEXING', count = ?", count));
+    }
+
+    public int indexedParts(String ref) {
+        return (int) Sql.of("SELECT indexed_parts FROM serial_adoption WHERE ref = ?", ref)
+                .number(session);
+    }
+
+    public void indexed(String ref, int parts) {
+        set(ref, Sql.of("indexed_parts = ?", parts));
+    }
+
+    /** @param issue the submission of the batch */
+    public void sent(String ref, long issue, byte[] tree) {
+        set(ref, Sql.of("state = 'SENT', outbox_id = ?", issue));
+        Sql.of("INSERT INTO serial_tree (ref, upper_nodes) VALUES (?, ?)", ref, tree)
+                .execute(session);
+    }
+
+    public byte[] tree(String ref) {
+        return Sql.of("SELECT upper_nodes FROM serial_tree WHERE ref = ?", ref)
+                .first(session, row -> row.getBytes(1))
+                .orElseThrow();
+    }
+
+    /** False if none meets the condition. */
+    public boolean giveUp(Sql condition) {
+        List<Adoption> some = where(condition);
+        some.forEach(one -> set(one.ref(), Sql.of("state = 'GIVEN_UP'")));
+        return !some.isEmpty();
+    }
+
+    private void set(String ref, Sql assignments) {
+        Sql.of("UPDATE serial_adoption SET ? WHERE ref = ?", assignments, ref).execute(session);
+    }
+
+    /** @param firstItem of the first serial; it begins a block */
+    public void addBlocks(SerialSecret secret, Adoption adoption, int firstItem, List<SerialRow> serials) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (int from = 0; from < serials.size(); from += SerialSecret.BLOCK_SERIALS) {
+            int number = (firstItem + from) / SerialSecret.BLOCK_SERIALS;
+            rows.add(List.of(
+                    adoption.ref(),
+                    number,
+                    secret.seal(
+                            adoption,
+                            number,
+                            serials.subList(from, Math.min(serials.size(), from + SerialSecret.BLOCK_SERIALS)))));
+        }
+        Sql.insert(session, "INSERT INTO serial_block (ref, number, sealed)", rows, "");
+    }
+
+    public void deleteBlocks(String ref, int last) {
+        Sql.of("DELETE FROM serial_block WHERE ref = ? AND number <= ?", ref, last)
+                .execute(session);
+    }
+
+    public void delete(String ref) {
+        Sql.of("DELETE FROM serial_tree WHERE ref = ?", ref).execute(session);
+        Sql.of("DELETE FROM serial_adoption WHERE ref = ?", ref).execute(session);
+    }
+
+    public List<String> gtins() {
+        return Sql.of("SELECT DISTINCT gtin FROM serial_adoption WHERE state = 'SENT' AND with_gtin")
+                .texts(session);
+    }
+
+    /** The batches of those that were not given up. */
+    public ListRows<String> listed(ListQuery query) {
+        SqlList list = new SqlList(
+                        "ref",
+                        Sql.of(
+                                "serial_adoption WHERE state IN ('INDEXING', 'SENT') AND ?",
+                                SqlList.containing(query.text(), "ref, gtin")),
+                        "created_at DESC, ref")
+                .sortable("when", "created_at")
+                .sortable("count", "count")
+                .sortable("kind", "guessable");
+        return list.keys(session, query);
+    }
+}

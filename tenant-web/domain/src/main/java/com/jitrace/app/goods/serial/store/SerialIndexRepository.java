@@ -1,0 +1,139 @@
+package com.jitrace.app.goods.serial.store;
+
+import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** The table that leads from a serial to its item, in the caller's session. Its key lets a serial have only one. */
+public record SerialIndexRepository(Session session) {
+    private static final int ROWS_PER_STATEMENT_MAX = 1_000;
+
+    /** @param earlier the item of the same list with that serial; empty if another list has it */
+    public record Duplicate(int item, Optional<Integer> earlier) {}
+
+    /** An item that has a serial. */
+    public record Bound(
+            PrintedSerial serial, String ref, int index, String productId, boolean guessable, boolean isSent) {}
+
+    /** Repeatable. It inserts in the order of the key, so that each page of the table is written once, and stops at the first duplicate. */
+    public Optional<Duplicate> add(Adoption adoption, List<IndexEntry> entries) {
+        List<IndexEntry> sorted = entries.stream().sorted().toList();
+        for (int at = 1; at < sorted.size(); at++) {
+            if (sorted.get(at).hasHashOf(sorted.get(at - 1))) {
+                return Optional.of(new Duplicate(
+                        sorted.get(at).item(), Optional.of(sorted.get(at - 1).item())));
+            }
+        }
+        for (List<IndexEntry> some : portions(sorted)) {
+            insert("INSERT IGNORE", adoption, some);
+            if (Sql.of("SELECT ROW_COUNT()").number(session) != some.size()) {
+                Optional<Duplicate> taken = takenByOthers(adoption, some);
+                if (taken.isPresent()) {
+                    return taken;
+                }
+                insert("REPLACE", adoption, some);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void insert(String verb, Adoption adoption, List<IndexEntry> some) {
+        long gtin = scope(adoption.serial(""));
+        Sql.of(
+                        verb + " INTO serial_index (hash, gtin, ref, item_index) VALUES (?)"
+                                + ",(?)".repeat(some.size() - 1),
+                        some.stream()
+                                .map(one -> List.of(one.hash(), gtin, adoption.ref(), one.item()))
+                                .toArray())
+                .execute(session);
+    }
+
+    private Optional<Duplicate> takenByOthers(Adoption adoption, List<IndexEntry> some) {
+        return Sql.of(
+                        "SELECT i.hash FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash IN (?) AND i.gtin = ? AND i.ref <> ? AND a.state <> 'GIVEN_UP' LIMIT 1 FOR UPDATE",
+                        some.stream().map(IndexEntry::hash).toList(),
+                        scope(adoption.serial("")),
+                        adoption.ref())
+                .first(session, row -> IndexEntry.of(row.getBytes(1), 0))
+                .flatMap(taken -> some.stream().filter(taken::hasHashOf).findFirst())
+                .map(one -> new Duplicate(one.item(), Optional.empty()));
+    }
+
+    public void delete(String ref, List<byte[]> hashes) {
+        portions(hashes)
+                .forEach(some -> Sql.of("DELETE FROM serial_index WHERE hash IN (?) AND ref = ?", some, ref)
+                        .execute(session));
+    }
+
+    /** The items with these serials. A serial without a GTIN also finds those that have its text beside one. */
+    public List<Bound> find(SerialSecret secret, Collection<PrintedSerial> serials) {
+        Function<String, byte[]> hasher = secret.hasher();
+        List<Bound> found = new ArrayList<>();
+        for (List<PrintedSerial> some : portions(List.copyOf(serials))) {
+            Map<IndexEntry, String> texts = new HashMap<>();
+            some.forEach(one -> texts.put(IndexEntry.of(hasher.apply(one.text()), 0), one.text()));
+            Sql wanted = Sql.of(
+                            "i.hash IN (?)",
+                            texts.keySet().stream().map(IndexEntry::hash).toList())
+                    .andIf(
+                            some.stream().allMatch(PrintedSerial::hasGtin),
+                            "i.gtin IN (?)",
+                            some.stream().map(SerialIndexRepository::scope).distinct().toList());
+            found.addAll(Sql.of(
+                            "SELECT IF(a.with_gtin, a.gtin, ''), i.hash, i.ref, i.item_index, a.product_id, a.guessable, a.state = 'SENT' FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE a.state <> 'GIVEN_UP' AND ?",
+                            wanted)
+                    .list(
+                            session,
+                            row -> new Bound(
+                                    new PrintedSerial(
+                                            row.getString(1),
+                                            Objects.requireNonNull(texts.get(IndexEntry.of(row.getBytes(2), 0)))),
+                                    row.getString(3),
+                                    row.getInt(4),
+                                    row.getString(5),
+                                    row.getBoolean(6),
+                                    row.getBoolean(7))));
+        }
+        return found.stream().distinct().toList();
+    }
+
+    /** Those of these serials that name an item, also as a mark that was adopted without its lot. */
+    public Set<PrintedSerial> taken(SerialSecret secret, Collection<PrintedSerial> serials) {
+        Set<PrintedSerial> known = find(
+                        secret,
+                        serials.stream()
+                                .flatMap(one -> Stream.concat(Stream.of(one), one.withoutLot().stream()))
+                                .distinct()
+                                .toList())
+                .stream()
+                .map(Bound::serial)
+                .collect(Collectors.toSet());
+        return serials.stream()
+                .filter(one -> known.contains(one)
+                        || one.withoutLot().filter(known::contains).isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    static long scope(PrintedSerial serial) {
+        return serial.hasGtin() ? Long.parseLong(serial.gtin()) : 0;
+    }
+
+    private static <T> List<List<T>> portions(List<T> all) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + ROWS_PER_STATEMENT_MAX)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + ROWS_PER_STATEMENT_MAX)))
+                .toList();
+    }
+}

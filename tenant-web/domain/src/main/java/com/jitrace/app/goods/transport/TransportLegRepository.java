@@ -1,0 +1,145 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.merkle.Hash;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** The documents by which waypoints are committed (docs/spec/documents.md), in the caller's transaction on the brand's database. */
+record TransportLegRepository(Session session) {
+    /** A list is filled up to a multiple of this, so that a dossier does not tell how many transports the brand has. */
+    private static final int LIST_STEP_HASHES = 32;
+
+    private record Unsealed(
+            String id, String forwarderName, String trackingNumber, int points, int sealed, String lastLeg) {}
+
+    private record StoredLeg(int lastNumber, String hash, String head, String note, long leafIndex) {}
+
+    private record NewLeg(Unsealed of, String hash, CanonicalJson head) {}
+
+    /** Puts the new points of each transport into a leg, and the legs' hashes into one list that is then due for the chain. */
+    void seal(List<String> transports, Supplier<String> salts, long now) {
+        List<NewLeg> legs = Sql.of(
+                        "SELECT * FROM transport WHERE id IN (?) AND points > sealed ORDER BY id FOR UPDATE",
+                        transports)
+                .list(session, Unsealed.class)
+                .stream()
+                .map(one -> nextLeg(one, salts.get()))
+                .toList();
+        if (legs.isEmpty()) {
+            return;
+        }
+        CanonicalJson list = CanonicalJson.EMPTY
+                .with("t", "legs")
+                .with(
+                        "legs",
+                        Stream.concat(
+                                        legs.stream().map(NewLeg::hash),
+                                        Stream.generate(() -> salts.get() + salts.get())
+                                                .limit(Math.floorMod(-legs.size(), LIST_STEP_HASHES)))
+                                .sorted()
+                                .toList());
+        String note = Hash.over(list.canonical()).hex();
+        Sql.of("INSERT INTO transport_note (hash, content, due_at) VALUES (?)", List.of(note, list.toString(), now))
+                .execute(session);
+        Sql.insert(
+                session,
+                "INSERT INTO transport_leg (transport_id, last_number, hash, head, note, created_at)",
+                legs.stream()
+                        .map(leg -> List.of(
+                                leg.of().id(),
+                                leg.of().points(),
+                                leg.hash(),
+                                leg.head().toString(),
+                                note,
+                                now))
+                        .toList(),
+                "");
+        legs.forEach(leg -> new TransportRepository(session)
+                .set(leg.of().id(), "sealed = points, seal_due = 0, last_leg = ?", leg.hash()));
+    }
+
+    private NewLeg nextLeg(Unsealed transport, String salt) {
+        CanonicalJson common = CanonicalJson.EMPTY
+                .with("t", "leg")
+                .with("salt", salt)
+                .with("transport", transport.id())
+                .with("forwarder", transport.forwarderName())
+                .with("trackingNumber", transport.trackingNumber());
+        CanonicalJson head = transport.sealed() > 0
+                ? common.with("previous", transport.lastLeg())
+                : common.with(
+                        "entries",
+                        new Json.Array(new TransportRepository(session)
+                                .items(transport.id()).stream()
+                                        .map(TransportItems::leafIndex)
+                                        .distinct()
+                                        .sorted()
+                                        .<Json>map(Json.Whole::new)
+                                        .toList()));
+        return new NewLeg(
+                transport,
+                Hash.over(document(head, transport.id(), transport.sealed(), transport.points()))
+                        .hex(),
+                head);
+    }
+
+    private byte[] document(CanonicalJson head, String transport, int after, int last) {
+        return head.with(
+                        "points",
+                        new Json.Array(new WaypointRepository(session, transport)
+                                .where("number > ? AND number <= ? ORDER BY number", after, last).stream()
+                                        .<Json>map(Waypoint::json)
+                                        .toList()))
+                .canonical();
+    }
+
+    /** How many of its points a certified note commits to. */
+    int certifiedPoints(String transport) {
+        return (int) Sql.of(
+                        "SELECT MAX(l.last_number) FROM transport_leg l JOIN transport_note n ON n.hash = l.note WHERE l.transport_id = ? AND n.leaf_index > 0",
+                        transport)
+                .number(session);
+    }
+
+    /** Legs are written from the stored points, so a point that was changed here no longer fits its hash. Each leg names the one before, so two notes suffice. */
+    ProvingWays.WayProof proof(String transport) {
+        List<StoredLeg> legs = Sql.of(
+                        "SELECT l.*, n.leaf_index FROM transport_leg l JOIN transport_note n ON n.hash = l.note WHERE l.transport_id = ? AND l.last_number <= ? ORDER BY l.last_number",
+                        transport,
+                        certifiedPoints(transport))
+                .list(session, StoredLeg.class);
+        Set<Long> leaves = new HashSet<>();
+        Map<String, byte[]> documents = new HashMap<>();
+        int after = 0;
+        for (StoredLeg leg : legs) {
+            documents.put(
+                    leg.hash(),
+                    document(
+                            CanonicalJson.parse(leg.head().getBytes(StandardCharsets.UTF_8)),
+                            transport,
+                            after,
+                            leg.lastNumber()));
+            after = leg.lastNumber();
+            if (leg.leafIndex() > 0 && (leaves.isEmpty() || leg.equals(legs.getLast()))) {
+                leaves.add(leg.leafIndex());
+                documents.put(
+                        leg.note(),
+                        Sql.of("SELECT content FROM transport_note WHERE hash = ?", leg.note())
+                                .texts(session)
+                                .getFirst()
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return new ProvingWays.WayProof(leaves, documents);
+    }
+}

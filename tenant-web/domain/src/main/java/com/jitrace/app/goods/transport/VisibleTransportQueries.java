@@ -1,0 +1,169 @@
+package com.jitrace.app.goods.transport;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds transports for their sender, receiver, brand and forwarder, as long as the partnership lasts. Call it outside transactions. */
+@ApplicationScoped
+public class VisibleTransportQueries {
+    private static final int BRANDS_CACHED_MAX = 20_000;
+    private static final Set<Role> LINK_MAKERS =
+            Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
+
+    private final Cache<String, OrganisationId> brands =
+            Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
+    private final UnitOfWork unitOfWork;
+    private final Partnerships partnerships;
+    private final GrantorQueries grantorQueries;
+
+    @Inject
+    VisibleTransportQueries(UnitOfWork unitOfWork, Partnerships partnerships, GrantorQueries grantorQueries) {
+        this.grantorQueries = grantorQueries;
+        this.unitOfWork = unitOfWork;
+        this.partnerships = partnerships;
+    }
+
+    /** A text that changes with the transport; "" for one that the organisation cannot see. */
+    public String stamp(String id) {
+        return find(id).map(found -> "/" + found.transport().hashCode()).orElse("");
+    }
+
+    Optional<VisibleTransport> find(String id) {
+        return brandOf(id)
+                .flatMap(brand ->
+                        in(brand, ownParties(), Sql.of("id = ?", id), 1).findFirst());
+    }
+
+    /** The newest ones that meet the condition, of all brands. */
+    List<VisibleTransport> where(Sql condition, int rowsMax) {
+        List<Party> own = ownParties();
+        return brands(own)
+                .flatMap(brand -> in(brand, own, condition, rowsMax))
+                .sorted(Comparator.comparingLong(one -> -one.transport().createdAt()))
+                .limit(rowsMax)
+                .toList();
+    }
+
+    private record Listed(String id, long createdAt) {}
+
+    ListRows<VisibleTransport> page(Sql condition, ListQuery query) {
+        List<Party> own = ownParties();
+        List<String> newestFirst = brands(own)
+                .flatMap(brand -> unitOfWork
+                        .readDatabaseOf(
+                                brand,
+                                session -> Sql.of(
+                                                "SELECT id, created_at FROM transport WHERE ?",
+                                                visible(brand, own, condition))
+                                        .list(session, Listed.class))
+                        .stream())
+                .sorted(Comparator.comparingLong(Listed::createdAt)
+                        .thenComparing(Listed::id)
+                        .reversed())
+                .map(Listed::id)
+                .toList();
+        return ListRows.byTime(newestFirst, query)
+                .load(ids -> where(Sql.of("id IN (?)", ids), ids.size()).stream()
+                        .sorted(Comparator.comparingInt(
+                                one -> ids.indexOf(one.transport().id())))
+                        .toList());
+    }
+
+    private Stream<OrganisationId> brands(List<Party> own) {
+        List<String> carriedFor = unitOfWork.inControlDatabase(Sql.of(
+                "SELECT DISTINCT brand_id FROM transport_brand WHERE forwarder IN (?)",
+                own.stream().map(Party::id).toList())::texts);
+        return Stream.concat(
+                        own.stream().map(Party::tenant), carriedFor.stream().map(OrganisationId::new))
+                .distinct();
+    }
+
+    private static String partyAt(OrganisationId brand, List<Party> own) {
+        return own.stream()
+                .filter(one -> one.tenant().equals(brand))
+                .map(Party::id)
+                .findFirst()
+                .orElse("");
+    }
+
+    private Sql visible(OrganisationId brand, List<Party> own, Sql condition) {
+        return condition.andIf(
+                !brand.equals(unitOfWork.user().organisation()),
+                "? IN (sender, receiver) OR forwarder IN (?)",
+                partyAt(brand, own),
+                own.stream().map(Party::id).toList());
+    }
+
+    List<Party> ownParties() {
+        return partnerships.lasting(unitOfWork.user().organisation());
+    }
+
+    private Stream<VisibleTransport> in(OrganisationId brand, List<Party> own, Sql condition, int rowsMax) {
+        boolean isBrand = brand.equals(unitOfWork.user().organisation());
+        String party = partyAt(brand, own);
+        Sql visible = visible(brand, own, condition);
+        return unitOfWork
+                .readDatabaseOf(
+                        brand,
+                        session -> new TransportRepository(session)
+                                .where(Sql.of("? ORDER BY created_at DESC, id DESC LIMIT ?", visible, rowsMax)))
+                .stream()
+                .map(one -> isBrand || party.equals(one.sender()) || party.equals(one.receiver())
+                        ? new VisibleTransport(brand, one, party, false, isBrand)
+                        : new VisibleTransport(brand, one, one.forwarder(), true, false));
+    }
+
+    /** Where the transport is stored; this checks no right. */
+    Optional<OrganisationId> brandOf(String id) {
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<OrganisationId> found = Optional.ofNullable(brands.getIfPresent(id))
+                .or(() -> unitOfWork.inControlDatabase(
+                        session -> Sql.of("SELECT brand_id FROM transport_brand WHERE id = ?", Sql.ascii(id))
+                                .first(session, row -> new OrganisationId(row.getString(1)))));
+        found.ifPresent(brand -> brands.put(id, brand));
+        return found;
+    }
+
+    /** The signed-in account, as a driver's link stores it. */
+    Grantor linkMaker() {
+        return grantorQueries.ofLink(unitOfWork.user());
+    }
+
+    /** Whether the transport has a driver's link that has not expired, and whose account still has the right to make one. */
+    boolean hasLink(OrganisationId brand, String id) {
+        return unitOfWork
+                .readDatabaseOf(brand, session -> new TransportRepository(session).linkMaker(id, unitOfWork.now()))
+                .filter(maker -> grantorQueries.holdsLink(maker, LINK_MAKERS))
+                .isPresent();
+    }
+
+    /** Lets a transport be found by its id, and by this forwarder. */
+    void announce(String id, OrganisationId brand, String forwarder) {
+        unitOfWork.inControlDatabase(session -> {
+            Sql.of(
+                            "REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)",
+                            List.of(id, brand.value(), forwarder, unitOfWork.now()))
+                    .execute(session);
+            return true;
+        });
+    }
+}

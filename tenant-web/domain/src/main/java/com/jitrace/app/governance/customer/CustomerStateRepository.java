@@ -1,0 +1,32 @@
+package com.jitrace.app.governance.customer;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Finds brands and operators in the control database. */
+final class CustomerStateRepository {
+    /** @param ended whether it has left the platform */
+    record BrandRow(OrganisationId id, String name, String party, boolean ended) {}
+
+    private CustomerStateRepository() {}
+
+    /** By name. */
+    static List<BrandRow> brands(Session control) {
+        return Sql.of(
+                        "SELECT o.id, o.name, p.id, o.ended FROM organisation o JOIN party p ON p.organisation_id = o.id AND p.tenant_id = o.id WHERE o.kind = 'BRAND' ORDER BY o.name")
+                .list(
+                        control,
+                        row -> new BrandRow(
+                                new OrganisationId(row.getString(1)),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getBoolean(4)));
+    }
+
+    static List<OrganisationId> operators(Session control) {
+        return Sql.of("SELECT id FROM organisation WHERE kind = 'OPERATOR'")
+                .list(control, row -> new OrganisationId(row.getString(1)));
+    }
+}

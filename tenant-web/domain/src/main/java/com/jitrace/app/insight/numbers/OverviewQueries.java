@@ -1,0 +1,213 @@
+package com.jitrace.app.insight.numbers;
+
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Sums up the goods that the signed-in organisation follows, its sales, and the checks of its own products. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+public class OverviewQueries {
+    private static final int CHECKS_MIN = 2;
+    private static final int OFTEN_CHECKED_MAX = 10;
+
+    /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
+    private static final QueryCache.Query<Map<String, Figures>> GOODS = sumsOver("rm_holding", ArrivalQueries.CONFIRMATIONS);
+
+    private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver("rm_sale");
+    private static final QueryCache.Query<Map<String, Figures>> CHECKS = sumsOver("check_day");
+
+    private record Sums(QueryCache.Query<Map<String, Figures>> kind, Sql query) {}
+
+    /** The sums name the product only for the organisation's own goods. */
+    private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
+
+    /**
+     * What is summed up.
+     *
+     * @param days of sales and checks, with today (UTC) as the last one
+     * @param product its id, or ""
+     * @param place ISO 3166 country or region, or ""
+     */
+    public record Cut(int days, String product, String place) {}
+
+    /** An item with all its checks so far; the index counts from 0. */
+    public record CheckedItem(String ref, int index, int checks, int regions) {}
+
+    private final Databases databases;
+    private final GoodsNameQueries goodsNameQueries;
+    private final CurrentUser user;
+    private final Clock clock;
+    private final QueryCache cache;
+
+    @Inject
+    OverviewQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Clock clock, QueryCache cache) {
+        this.cache = cache;
+        this.databases = databases;
+        this.goodsNameQueries = goodsNameQueries;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
+    public Map<String, Figures> byRegion(Cut cut) {
+        return read(goods(this::placeOfGoods, cut), sales("place", cut), checks("place", cut)).entrySet().stream()
+                .collect(
+                        Collectors.toMap(place -> Areas.fromChain(place.getKey()), Map.Entry::getValue, Figures::plus));
+    }
+
+    /** By party id. Goods on the way count for their receiver. */
+    public Map<String, Figures> byHolder(Cut cut) {
+        return read(
+                goods(arrivals -> Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
+    }
+
+    /** Sales and checks of each day that had some. */
+    public Map<LocalDate, Figures> byDay(Cut cut) {
+        return read(sales("epoch_day", cut), checks("epoch_day", cut)).entrySet().stream()
+                .collect(Collectors.toMap(
+                        day -> LocalDate.ofEpochDay(Long.parseLong(day.getKey())), Map.Entry::getValue));
+    }
+
+    public Map<GoodsNameQueries.BatchProduct, Figures> byProduct(Cut cut) {
+        Map<String, Figures> sums = read(
+                goods(arrivals -> Sql.of(PRODUCT_OR_BATCH), cut),
+                sales(PRODUCT_OR_BATCH, cut),
+                checks("product_id", cut));
+        Map<String, GoodsNameQueries.BatchProduct> products = new HashMap<>(goodsNameQueries.ownProducts());
+        products.putAll(goodsNameQueries.products(
+                sums.keySet().stream().filter(key -> !products.containsKey(key)).toList()));
+        return sums.entrySet().stream()
+                .filter(sum -> products.containsKey(sum.getKey()))
+                .collect(Collectors.toMap(
+                        sum -> Objects.requireNonNull(products.get(sum.getKey())), Map.Entry::getValue, Figures::plus));
+    }
+
+    /** The brand's items with the most checks, of one product or of all (""). */
+    public List<CheckedItem> oftenChecked(String product) {
+        Sql query = Sql.of(
+                "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
+                        + " AND c.item_index = s.item_index AND c.region <> '') FROM (SELECT * FROM item_check_sum"
+                        + " WHERE checks >= ? AND ? ORDER BY checks DESC LIMIT ?) s ORDER BY s.checks DESC, s.ref, s.item_index",
+                CHECKS_MIN,
+                goodsNameQueries.batches("", product),
+                OFTEN_CHECKED_MAX);
+        return databases.of(
+                user.required().organisation(),
+                session -> query.list(
+                        session,
+                        row -> new CheckedItem(row.getString(1), row.getInt(2), row.getInt(3), row.getInt(4))));
+    }
+
+    /** The checks of an item; none unless it is the signed-in brand's. */
+    public History checksOf(String ref, int index) {
+        return databases.of(
+                user.required().organisation(), session -> new CheckHistoryRepository(session).of(ref, index, clock.millis()));
+    }
+
+    private Sql placeOfGoods(ArrivalQueries arrivals) {
+        return databases.read(user.required().organisation(), arrivals::place);
+    }
+
+    private Sums goods(Function<ArrivalQueries, Sql> key, Cut cut) {
+        ArrivalQueries arrivals =
+                databases.read(user.required().organisation(), new ArrivalQueries("rm_holding", clock.millis())::prepared);
+        return new Sums(
+                GOODS,
+                Sql.of(
+                        "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
+                                + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
+                        key.apply(arrivals),
+                        arrivals.isOnTheWay(),
+                        arrivals.isLate(),
+                        goodsNameQueries.followed(),
+                        goodsNameQueries.batches("", cut.product()),
+                        cut.place().isEmpty()
+                                ? GoodsFilter.at("")
+                                : GoodsFilter.at(cut.place(), placeOfGoods(arrivals))));
+    }
+
+    private Sums sales(String key, Cut cut) {
+        return new Sums(
+                SALES,
+                Sql.of(
+                        "SELECT " + key + " AS name, 0, 0, 0, SUM(items), 0 FROM rm_sale"
+                                + " WHERE ? AND (product_id <> '' OR custodian IN (?)) AND ? GROUP BY name",
+                        within(cut),
+                        goodsNameQueries.ownParties(),
+                        goodsNameQueries.batches("", cut.product())));
+    }
+
+    private Sums checks(String key, Cut cut) {
+        return new Sums(
+                CHECKS,
+                Sql.of(
+                        "SELECT " + key + " AS name, 0 AS stock, 0 AS way, 0 AS late, 0 AS sold, SUM(checks) AS checks"
+                                + " FROM check_day WHERE ? GROUP BY name",
+                        within(cut).andIf(!cut.product().isEmpty(), "product_id = ?", Sql.ascii(cut.product()))));
+    }
+
+    private Sql within(Cut cut) {
+        return Sql.of(
+                "epoch_day > ? AND ?",
+                Duration.ofMillis(clock.millis()).toDays() - cut.days(),
+                GoodsFilter.at(cut.place()));
+    }
+
+    /** A query that names each partner has about 100 KB. */
+    private static QueryCache.Query<Map<String, Figures>> sumsOver(String... tables) {
+        return new QueryCache.Query<>(sums -> 100_000 + 200 * sums.size(), tables);
+    }
+
+    private Map<String, Figures> read(Sums... all) {
+        return databases.read(user.required().organisation(), session -> {
+            // an open page is renewed only once for a change at another web node
+            cache.recheck(session);
+            return Arrays.stream(all)
+                    .flatMap(sums -> cache
+                            .get(session, sums.kind(), sums.query().asKey(), () -> figures(session, sums.query()))
+                            .entrySet()
+                            .stream())
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
+        });
+    }
+
+    private static Map<String, Figures> figures(Session session, Sql query) {
+        return query
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Figures(
+                                        row.getLong(2),
+                                        row.getLong(3),
+                                        row.getLong(4),
+                                        row.getLong(5),
+                                        row.getLong(6))))
+                .stream()
+                .filter(one -> !one.getValue().equals(Figures.NONE))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
+    }
+}

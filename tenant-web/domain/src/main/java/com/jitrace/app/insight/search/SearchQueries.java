@@ -1,0 +1,224 @@
+package com.jitrace.app.insight.search;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.goods.despatch.DespatchNumberQueries;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/**
+ * Finds items, units, orders, despatches, lots, products, partners and reports by one text. What the organisation may not see is not found. Half a code leads
+ * to its order and never to whole codes, because lists of codes need a second person.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR, Role.OPERATOR})
+public class SearchQueries {
+    private static final int CHARACTERS_MIN = 2;
+    private static final int HITS_OF_A_KIND_MAX = 5;
+
+    private final Databases databases;
+    private final CodeLookup codes;
+    private final ReadModelQueries readModelQueries;
+    private final GoodsNameQueries goodsNameQueries;
+    private final CurrentUser user;
+
+    @Inject
+    SearchQueries(Databases databases, CodeLookup codes, ReadModelQueries readModelQueries, GoodsNameQueries goodsNameQueries, CurrentUser user) {
+        this.databases = databases;
+        this.codes = codes;
+        this.readModelQueries = readModelQueries;
+        this.goodsNameQueries = goodsNameQueries;
+        this.user = user;
+    }
+
+    public List<Hit> find(String typed) {
+        SearchText text = new SearchText(typed);
+        if (text.text().length() < CHARACTERS_MIN) {
+            return List.of();
+        }
+        Optional<Sscc> sscc = Sscc.read(text.text());
+        // one in 32 adopted serials of 20 characters has the form of a code
+        Optional<Code> code = Code.read(text.code())
+                .filter(asCode -> codes.read(user.required().organisation(), text.text())
+                        .orElse(asCode)
+                        .equals(asCode));
+        if (sscc.isEmpty() && code.isPresent()) {
+            // the answer is the same whether the code exists or not; its page says what this organisation knows
+            return List.of(new Hit(Hit.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
+        }
+        return Stream.of(
+                        numbered(text),
+                        adopted(text.text()),
+                        near(text),
+                        units(UnitLabelRepository.numberIn(text.text()).orElse(text.text())),
+                        orders(text),
+                        despatches(text.text()),
+                        lots(text.text()),
+                        products(text.text()),
+                        partners(text.text()),
+                        reports(text.text()))
+                .flatMap(hits -> hits.stream().limit(HITS_OF_A_KIND_MAX))
+                .toList();
+    }
+
+    private List<Hit> numbered(SearchText text) {
+        return text
+                .numbered()
+                .filter(item -> isKnown(item.ref(), item.first()))
+                .map(item -> new Hit(
+                        Hit.Kind.ITEM,
+                        item.ref() + "/" + item.first(),
+                        item.ref() + " " + (item.first() + 1),
+                        product(item.ref()),
+                        true))
+                .stream()
+                .toList();
+    }
+
+    private List<Hit> adopted(String text) {
+        return codes
+                .read(user.required().organisation(), text)
+                .flatMap(codes::locate)
+                .filter(item -> isKnown(item.ref(), item.index()))
+                .map(item -> new Hit(
+                        Hit.Kind.ITEM,
+                        codes.label(item.code()),
+                        text,
+                        product(item.ref()),
+                        LabelText.printed(text).filter(PrintedSerial::hasGtin).isPresent()))
+                .stream()
+                .toList();
+    }
+
+    private List<Hit> near(SearchText text) {
+        return codes.locate(codes.nearest(text.code())).values().stream()
+                .filter(item -> isKnown(item.ref(), item.index()))
+                .map(item ->
+                        new Hit(Hit.Kind.NEAR, item.code().value(), item.code().inFives(), product(item.ref()), false))
+                .toList();
+    }
+
+    private boolean isKnown(String ref, int index) {
+        return read(session -> !readModelQueries.state(session, ref, index).status().isEmpty());
+    }
+
+    private String product(String ref) {
+        return goodsNameQueries.products(List.of(ref)).values().stream()
+                .map(GoodsNameQueries.BatchProduct::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    private List<Hit> units(String text) {
+        if (text.matches("[0-9a-fA-F]{32}")) {
+            return List.of(new Hit(Hit.Kind.UNIT, text, text, "", true));
+        }
+        return text.matches("[0-9]{4,18}|\\(01\\)[!-~]+") || UnitNumber.isOwn(text)
+                ? rows(
+                        Hit.Kind.UNIT,
+                        Sql.of(
+                                "SELECT DISTINCT sscc AS id, sscc, '', sscc = ? FROM unit_label WHERE sscc LIKE ?",
+                                text,
+                                Sql.containing(text)))
+                : List.of();
+    }
+
+    private List<Hit> orders(SearchText text) {
+        return read(
+                        Sql.of("SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1", text.ref(), goodsNameQueries.followed())
+                                ::texts)
+                .stream()
+                .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
+                .toList();
+    }
+
+    private List<Hit> despatches(String text) {
+        return lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)
+                ? List.of()
+                : rows(Hit.Kind.DESPATCH, DespatchNumberQueries.containing(text));
+    }
+
+    private List<Hit> lots(String text) {
+        return rows(
+                Hit.Kind.LOT,
+                Sql.of(
+                        "SELECT l.id, l.label, p.name, FALSE FROM production_lot l JOIN product p ON p.id = l.product_id"
+                                + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
+                        Sql.containing(text)));
+    }
+
+    /** A brand finds its own products, a partner those that it has or had. */
+    private List<Hit> products(String text) {
+        List<Hit> own = rows(
+                Hit.Kind.PRODUCT,
+                Sql.of("SELECT id, name, gtin, FALSE FROM product p WHERE ? ORDER BY name", GoodsNameQueries.named(text)));
+        if (!own.isEmpty()) {
+            return own;
+        }
+        List<String> refs = read(Sql.of(
+                "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?", goodsNameQueries.followed(), goodsNameQueries.batches(text, ""))::texts);
+        return goodsNameQueries.products(refs).values().stream()
+                .distinct()
+                .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))
+                .map(product -> new Hit(Hit.Kind.PRODUCT, product.id(), product.name(), "", false))
+                .toList();
+    }
+
+    private List<Hit> partners(String text) {
+        if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER)) {
+            return List.of();
+        }
+        return rows(
+                Hit.Kind.PARTNER,
+                Sql.of(
+                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
+                        Sql.containing(text),
+                        Sql.containing(text),
+                        text));
+    }
+
+    private List<Hit> reports(String text) {
+        if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR)) {
+            return List.of();
+        }
+        return rows(
+                Hit.Kind.REPORT,
+                Sql.of(
+                        "SELECT id, reference, '', TRUE FROM problem_report WHERE REPLACE(reference, '-', '') = ?",
+                        Sql.ascii(text).replaceAll("[- ]", "")));
+    }
+
+    private List<Hit> rows(Hit.Kind kind, Sql query) {
+        return read(session -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
+                .list(
+                        session,
+                        row -> new Hit(kind, row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4))));
+    }
+
+    private <T> T read(Function<Session, T> query) {
+        return databases.of(user.required().organisation(), query);
+    }
+
+    private boolean lacks(Role... roles) {
+        return Arrays.stream(roles).noneMatch(user.required()::has);
+    }
+}

@@ -1,0 +1,251 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.ListPage;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Lists the goods that the signed-in organisation follows, and finds the items of chosen rows. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class GoodsListQueries {
+    /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
+    private static final QueryCache.Query<Long> TOTAL =
+            new QueryCache.Query<>(total -> 100_000, "rm_holding", "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
+
+    private final Databases databases;
+    private final GoodsNameQueries goodsNameQueries;
+    private final CurrentUser user;
+    private final Clock clock;
+    private final QueryCache cache;
+
+    @Inject
+    GoodsListQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Clock clock, QueryCache cache) {
+        this.cache = cache;
+        this.databases = databases;
+        this.goodsNameQueries = goodsNameQueries;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    public ListRows<GoodsRow> list(GoodsFilter filter, ListQuery query) {
+        OrganisationId self = user.required().organisation();
+        Sql movable = movable();
+        Sql condition = condition(filter);
+        GoodsOrder order = new GoodsOrder(query, databases, self, goodsNameQueries);
+        if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
+            // an export's count and rows are those of one moment
+            SqlList all = order.of(condition);
+            return databases.of(self, session -> all.read(session, query, rest -> rows(session, movable, rest)));
+        }
+        long total = total(filter, "COUNT(*)", condition);
+        Function<Sql, ListRows<GoodsRow>> among = some -> order.of(some)
+                .read(total, query, rest -> databases.read(self, session -> rows(session, movable, rest)));
+        return order.beginning()
+                .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
+                .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
+                .orElseGet(() -> among.apply(condition));
+    }
+
+    /** Incoming goods depend on further tables, and are found by an index. */
+    private long total(GoodsFilter filter, String expression, Sql condition) {
+        Sql query = Sql.of("SELECT " + expression + " FROM rm_holding WHERE ?", condition);
+        return databases.read(user.required().organisation(), session -> {
+            cache.recheck(session);
+            return filter.stage() == GoodsFilter.Stage.INCOMING
+                    ? query.number(session)
+                    : cache.get(session, TOTAL, query.asKey(), () -> query.number(session));
+        });
+    }
+
+    /** The rows that have been at this stage longest; the others are not counted. */
+    public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
+        Sql source =
+                Sql.of("rm_holding WHERE ? ORDER BY since, " + GoodsOrder.KEY + " LIMIT ?", condition(filter), rowsMax);
+        Sql movable = movable();
+        return databases.of(user.required().organisation(), session -> rows(session, movable, source));
+    }
+
+    /** Newest first, for programs; it counts only the first rows. */
+    public ListPage<GoodsRow> page(GoodsFilter filter, int number) {
+        Sql source = Sql.of("rm_holding WHERE ?", condition(filter));
+        Sql movable = movable();
+        return databases.of(
+                user.required().organisation(),
+                session -> ListPage.read(
+                        session,
+                        source,
+                        number,
+                        limit -> rows(
+                                session,
+                                movable,
+                                Sql.of("? ORDER BY " + GoodsOrder.NEWEST_FIRST + " ?", source, limit))));
+    }
+
+    /** The number of items that fit. */
+    public long items(GoodsFilter filter) {
+        return total(filter, "SUM(items)", condition(filter));
+    }
+
+    /** The number of items that fit and whose next step this organisation can record. */
+    public long movableItems(GoodsFilter filter) {
+        return total(filter, "SUM(items)", Sql.of("? AND ?", condition(filter), movable()));
+    }
+
+    private Sql condition(GoodsFilter filter) {
+        ArrivalQueries arrivals = filter.dependsOnArrivals()
+                ? databases.read(user.required().organisation(), arrivals()::prepared)
+                : arrivals();
+        return filter.condition(
+                goodsNameQueries, arrivals, () -> databases.of(user.required().organisation(), arrivals::place));
+    }
+
+    private ArrivalQueries arrivals() {
+        return new ArrivalQueries("rm_holding", clock.millis());
+    }
+
+    /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
+    public Map<GoodsGroup, List<String>> arrivingIn(List<GoodsGroup> groups) {
+        List<String> refs = groups.stream()
+                .filter(group -> goodsNameQueries.ownParties().contains(group.addressee()))
+                .map(GoodsGroup::ref)
+                .toList();
+        if (refs.isEmpty()) {
+            return Map.of();
+        }
+        // the chain nests units four deep at most
+        Sql query = Sql.of("""
+                SELECT DISTINCT r.ref, r.custodian, r.addressee, r.place, r.status, COALESCE(l.sscc, d.id, c.id, b.id, a.id) AS label
+                FROM rm_run r JOIN rm_unit a ON a.id = r.unit LEFT JOIN rm_unit b ON b.id = a.inside
+                  LEFT JOIN rm_unit c ON c.id = b.inside LEFT JOIN rm_unit d ON d.id = c.inside
+                  LEFT JOIN unit_label l ON l.unit_id = COALESCE(d.id, c.id, b.id, a.id)
+                WHERE r.addressee IN (?) AND r.ref IN (?) ORDER BY label""", goodsNameQueries.ownParties(), refs);
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> query.list(session, row -> Map.entry(group(row), row.getString(6))))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /** The countries in which it has seen goods, and those to which goods were sent. */
+    public List<String> countries() {
+        return databases.read(user.required().organisation(), GoodsListQueries::places).stream()
+                .filter(place -> !place.isEmpty())
+                .map(region -> region.substring(0, 2))
+                .distinct()
+                .toList();
+    }
+
+    /** Each query reads one entry of an index for each value, and not all goods. */
+    private static List<String> places(Session session) {
+        Map<String, String> destinations = ArrivalQueries.destinations(session);
+        return Stream.concat(
+                        Sql.of("SELECT DISTINCT place FROM rm_holding").texts(session).stream(),
+                        Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session).stream()
+                                .map(party -> destinations.getOrDefault(party, "")))
+                .toList();
+    }
+
+    /** The items of the rows with these {@linkplain GoodsRow#key keys}; empty when one of the rows has changed since it was shown. */
+    public Optional<Selection> chosen(Set<String> keys) {
+        List<String> refs =
+                keys.stream().map(key -> Sql.ascii(key.split("_", 2)[0])).toList();
+        return select(
+                Sql.of("ref IN (?)", refs),
+                rows -> rows.stream().map(GoodsRow::key).toList().containsAll(keys),
+                keys::contains);
+    }
+
+    /**
+     * The movable items that fit a filter, without the rows with these keys; empty when the goods have changed since they were shown.
+     *
+     * @param shownItems what {@link #movableItems} answered for the page
+     */
+    public Optional<Selection> allBut(GoodsFilter filter, long shownItems, Set<String> keys) {
+        return select(
+                condition(filter),
+                rows -> rows.stream().mapToLong(GoodsRow::items).sum() == shownItems
+                        && rows.stream().map(GoodsRow::key).toList().containsAll(keys),
+                key -> !keys.contains(key));
+    }
+
+    private Optional<Selection> select(Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
+        Sql movable = movable();
+        return databases.of(user.required().organisation(), session -> {
+            List<GoodsRow> rows = rows(session, movable, Sql.of("rm_holding WHERE ? AND ?", condition, movable));
+            if (!asShown.test(rows)) {
+                return Optional.empty();
+            }
+            return Optional.of(new Selection.OfRanges(rows.stream()
+                    .filter(row -> wanted.test(row.key()))
+                    .flatMap(row -> ranges(session, row.group()).stream())
+                    .toList()));
+        });
+    }
+
+    private static List<Selection.Range> ranges(Session session, GoodsGroup group) {
+        return new RunRepository(session)
+                .unmarkedWhere(group.condition()).stream()
+                        .map(row -> new Selection.Range(
+                                row.ref(), row.run().first(), row.run().last()))
+                        .toList();
+    }
+
+    /** Items that are not released have no holder, and stand only in their brand's read model. */
+    private Sql movable() {
+        return Sql.of(
+                "(status IN ('issued', 'released') AND (addressee IN (?) OR addressee = '' AND custodian IN ('', ?)))",
+                goodsNameQueries.ownParties(),
+                goodsNameQueries.ownParties());
+    }
+
+    private List<GoodsRow> rows(Session session, Sql movable, Sql source) {
+        return Sql.of(
+                        "SELECT " + GoodsOrder.KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
+                        arrivals().isLate(),
+                        movable,
+                        arrivals().isDelivered(),
+                        source)
+                .list(
+                        session,
+                        row -> new GoodsRow(
+                                group(row),
+                                row.getInt(6),
+                                row.getLong(7),
+                                row.getBoolean(8),
+                                row.getLong(9),
+                                row.getBoolean(10),
+                                row.getBoolean(11)));
+    }
+
+    static GoodsGroup group(ResultSet row) throws SQLException {
+        return new GoodsGroup(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
+    }
+}

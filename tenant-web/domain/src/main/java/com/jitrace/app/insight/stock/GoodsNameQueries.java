@@ -1,0 +1,204 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parties and products that the signed-in organisation knows by name, read once in a request. */
+@RequestScoped
+public class GoodsNameQueries {
+    private static final QueryCache.Query<Map<String, BatchProduct>> OWN_PRODUCTS =
+            new QueryCache.Query<>(all -> 300 * all.size(), "product");
+
+    /** More take longer to send and parse than to find again. */
+    private static final int NAMED_BATCHES_MAX = 200;
+
+    /** The product of a batch. */
+    public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
+
+    private final Databases databases;
+    private final Organisations organisations;
+    private final Partners partners;
+    private final CurrentUser user;
+    private final Map<List<String>, Sql> batches = new HashMap<>();
+    private @Nullable List<Party> own;
+    private @Nullable Map<String, String> names;
+    private @Nullable Map<String, String> others;
+    private @Nullable PartnerDirectory directory;
+    private final QueryCache cache;
+
+    @Inject
+    GoodsNameQueries(
+            Databases databases, Organisations organisations, Partners partners, CurrentUser user, QueryCache cache) {
+        this.cache = cache;
+        this.databases = databases;
+        this.organisations = organisations;
+        this.partners = partners;
+        this.user = user;
+    }
+
+    private List<Party> own() {
+        if (own == null) {
+            own = organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED);
+        }
+        return own;
+    }
+
+    /** The ids with which this organisation appears on the chain. */
+    public List<String> ownParties() {
+        return own().stream().map(Party::id).toList();
+    }
+
+    /** Names by party id: itself, its partners, the brands for which it works, and the partners that those let it see. */
+    public Map<String, String> parties() {
+        if (names == null) {
+            Map<String, String> all = new LinkedHashMap<>();
+            directory().all().forEach(partner -> all.put(partner.party(), partner.name()));
+            all.putAll(others());
+            names = all;
+        }
+        return names;
+    }
+
+    /** One of those, without going through all. */
+    public Optional<String> party(String id) {
+        return Optional.ofNullable(others().get(id))
+                .or(() -> directory().find(id).map(PartnerEntry::name));
+    }
+
+    /** Its own partners. */
+    public PartnerDirectory directory() {
+        if (directory == null) {
+            directory = partners.directory(user.required().organisation());
+        }
+        return directory;
+    }
+
+    private Map<String, String> others() {
+        if (others == null) {
+            SignedIn who = user.required();
+            Map<String, String> all = new HashMap<>();
+            for (Party party : own()) {
+                all.put(party.id(), who.organisationName());
+                if (!party.tenant().equals(who.organisation())) {
+                    organisations
+                            .find(party.tenant())
+                            .ifPresent(brand -> all.put(organisations.brandParty(brand.id()), brand.name()));
+                    partners.addressees(who.organisation(), party.tenant())
+                            .forEach(one -> all.put(one.party(), one.name()));
+                }
+            }
+            others = all;
+        }
+        return others;
+    }
+
+    /** The organisation's own products, by their id. */
+    public Map<String, BatchProduct> ownProducts() {
+        OrganisationId self = user.required().organisation();
+        return databases.read(
+                self,
+                session -> cache.get(
+                        session,
+                        OWN_PRODUCTS,
+                        List.of(),
+                        () -> Catalogue.allNames()
+                                .list(
+                                        session,
+                                        row -> new BatchProduct(
+                                                self, row.getString(1), row.getString(2), row.getString(3)))
+                                .stream()
+                                .collect(Collectors.toUnmodifiableMap(BatchProduct::id, product -> product))));
+    }
+
+    /** The products of batches, by the batch; the caller has found the batches in this organisation's read model. */
+    public Map<String, BatchProduct> products(Collection<String> refs) {
+        Map<String, BatchProduct> all = new HashMap<>();
+        Sql query = Sql.of(
+                "SELECT b.ref, p.id, p.name, p.unit FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
+                refs);
+        for (Party party : refs.isEmpty() ? List.<Party>of() : own()) {
+            databases
+                    .read(
+                            party.tenant(),
+                            session -> query.list(
+                                    session,
+                                    row -> Map.entry(
+                                            row.getString(1),
+                                            new BatchProduct(
+                                                    party.tenant(),
+                                                    row.getString(2),
+                                                    row.getString(3),
+                                                    row.getString(4)))))
+                    .forEach(one -> all.put(one.getKey(), one.getValue()));
+        }
+        return all;
+    }
+
+    /**
+     * The condition for rows of this organisation's sums whose batch is the text, or whose product has it in its name or GTIN.
+     *
+     * @param product id of the only product that counts, or ""
+     */
+    public Sql batches(String text, String product) {
+        if (text.isEmpty() && product.isEmpty()) {
+            return Sql.of("TRUE");
+        }
+        Sql query = Sql.of("SELECT b.ref FROM ?", orders(text, product));
+        return batches.computeIfAbsent(List.of(text, product), asked -> among(query));
+    }
+
+    private Sql among(Sql refs) {
+        OrganisationId self = user.required().organisation();
+        List<String> own = databases.read(self, Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX)::texts);
+        List<String> others = own().stream()
+                .filter(party -> !party.tenant().equals(self))
+                .flatMap(party -> databases.read(party.tenant(), refs::texts).stream())
+                .toList();
+        return own.size() < NAMED_BATCHES_MAX
+                ? Sql.of(
+                        "ref IN (?)",
+                        Stream.concat(own.stream(), others.stream()).toList())
+                : Sql.of("(ref IN (?) OR ref IN (?))", refs, others);
+    }
+
+    /** The orders {@code b} with their products {@code p} that fit. */
+    static Sql orders(String text, String product) {
+        return Sql.of(
+                "code_batch b JOIN product p ON p.id = b.product_id WHERE ?",
+                Sql.of("TRUE")
+                        .andIf(!text.isEmpty(), "? OR b.ref = ?", named(text), Sql.ascii(text))
+                        .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)));
+    }
+
+    /** The condition for products {@code p} with this text in name or GTIN. */
+    public static Sql named(String text) {
+        return Sql.of("(p.name LIKE ? OR p.gtin LIKE ?)", Sql.containing(text), Sql.containing(Sql.ascii(text)));
+    }
+
+    /** The condition for the groups of goods that it follows: its own products anywhere, and others' only while it has or expects them. */
+    public Sql followed() {
+        return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties(), ownParties());
+    }
+}

@@ -1,0 +1,186 @@
+package com.jitrace.app.insight.stock;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Lists the signed-in brand's products and orders of codes. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class ProductListQueries {
+    /** The days for which a product's checks are summed up. */
+    private static final int CHECKED_DAYS = 30;
+
+    /** A product for choosing. */
+    public record ProductName(String id, String gtin, String name) {}
+
+    /** A product with its codes on the chain, its items in stock or on the way, and its checks of the last 30 days. */
+    public record ProductRow(Product product, long codes, long inMarket, long checks) {}
+
+    /** An order for choosing. */
+    public record OrderName(String ref, String product) {}
+
+    /** The last stretch of an order's items that are not released, counted from 0, and the number of such items before it. */
+    public record Unreleased(int first, int last, long others) {}
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+
+    @Inject
+    ProductListQueries(Databases databases, CurrentUser user, Clock clock) {
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+    }
+
+    /** The text is a part of a name, GTIN or SKU. */
+    public ListRows<ProductRow> products(ListQuery query) {
+        String text = query.text();
+        Sql source = Sql.of(
+                "product p ? WHERE ?",
+                sortedSums(query.sort()),
+                Sql.of("p.withdrawn = 0")
+                        .andIf(!text.isEmpty(), "? OR p.sku LIKE ?", GoodsNameQueries.named(text), Sql.containing(text)));
+
+        SqlList list = new SqlList("p.id", source, "p.name, p.id")
+                .sortable("product", "p.name")
+                .sortable("gtin", "p.gtin")
+                .sortable("sku", "p.sku")
+                .sortable("count", "s.total")
+                .sortable("inMarket", "s.total")
+                .sortable("checks", "s.total");
+        return read(session -> list.keys(session, query)).load(ids -> read(session -> rows(session, ids)));
+    }
+
+    /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
+    private Sql sortedSums(String column) {
+        String join =
+                "LEFT JOIN (SELECT product_id, SUM(?) AS total FROM ? GROUP BY product_id) s ON s.product_id = p.id";
+        return switch (column) {
+            case "count" -> Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY)"));
+            case "inMarket" ->
+                Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY) WHERE status = 'released'"));
+            case "checks" ->
+                Sql.of(
+                        join,
+                        Sql.of("checks"),
+                        Sql.of("check_day USE INDEX (PRIMARY) WHERE epoch_day > ?", lastUncountedDay()));
+            default -> Sql.of("");
+        };
+    }
+
+    private long lastUncountedDay() {
+        return Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS;
+    }
+
+    private List<ProductRow> rows(Session session, List<String> ids) {
+        String goods =
+                "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id";
+        Map<String, Long> codes = Sql.of(goods, ids, true).sums(session);
+        Map<String, Long> inMarket =
+                Sql.of(goods, ids, Sql.of("status = 'released'")).sums(session);
+        Map<String, Long> checks = Sql.of(
+                        "SELECT product_id, SUM(checks) FROM check_day WHERE product_id IN (?) AND epoch_day > ? GROUP BY product_id",
+                        ids,
+                        lastUncountedDay())
+                .sums(session);
+        return session.findMultiple(Product.class, ids).stream()
+                .map(one -> new ProductRow(
+                        one,
+                        codes.getOrDefault(one.id(), 0L),
+                        inMarket.getOrDefault(one.id(), 0L),
+                        checks.getOrDefault(one.id(), 0L)))
+                .toList();
+    }
+
+    /** Every product that is not withdrawn, by name. */
+    public List<ProductName> names() {
+        return read(session -> Sql.of("SELECT id, gtin, name FROM product WHERE withdrawn = 0 ORDER BY name, id")
+                .list(session, row -> new ProductName(row.getString(1), row.getString(2), row.getString(3))));
+    }
+
+    public long productCount() {
+        return read(Sql.of("SELECT COUNT(*) FROM product")::number);
+    }
+
+    public long orderCount() {
+        return read(Sql.of("SELECT COUNT(*) FROM code_batch")::number);
+    }
+
+    /** The orders of a product, or of all for ""; newest first. */
+    public ListRows<CodeBatch> orders(String product, ListQuery query) {
+        SqlList list = new SqlList("b.ref", GoodsNameQueries.orders(query.text(), product), "b.ordered_at DESC, b.ref")
+                .sortable("product", "p.name")
+                .sortable("batch", "b.ref")
+                .sortable("when", "b.ordered_at")
+                .sortable("count", "b.count");
+        return read(session -> list.keys(session, query))
+                .load(ids -> read(session -> session.findMultiple(CodeBatch.class, ids)));
+    }
+
+    /** Every order that is on the chain, newest first. */
+    public List<OrderName> certifiedOrders() {
+        return read(session -> Sql.of(
+                        "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
+                .list(session, row -> new OrderName(row.getString(1), row.getString(2))));
+    }
+
+    /** By the order, for those that have such items. */
+    public Map<String, Unreleased> unreleased() {
+        String last = " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1)";
+        Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
+                + ", SUM(h.items) FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
+        return read(session -> query.list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new Unreleased(
+                                        row.getInt(2),
+                                        row.getInt(3),
+                                        row.getLong(4) - (row.getInt(3) - row.getInt(2) + 1)))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Those of these orders that are on the chain. */
+    public List<String> certified(List<String> refs) {
+        return read(Sql.of("SELECT ref FROM rm_batch WHERE ref IN (?)", refs)::texts);
+    }
+
+    /** The number of an order's items by their status. */
+    public Map<String, Long> itemsOf(String ref) {
+        return read(Sql.of(
+                "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
+                Sql.ascii(ref))::sums);
+    }
+
+    private <T> T read(Function<Session, T> query) {
+        return databases.of(user.required().organisation(), query);
+    }
+
+    /** The names of these products by their id. */
+    public Map<String, String> names(Collection<String> ids) {
+        return read(session -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
+                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

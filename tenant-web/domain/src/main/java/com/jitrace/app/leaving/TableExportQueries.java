@@ -1,0 +1,199 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.VisitedItemQueries;
+import com.jitrace.app.consumer.campaign.Campaign;
+import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
+import com.jitrace.app.consumer.service.ServicePartRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
+import com.jitrace.app.consumer.unsealing.UnsealingRepository;
+import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
+import com.jitrace.app.goods.firstlabel.FirstLabel;
+import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.governance.territory.TerritoryRow;
+import com.jitrace.app.insight.monthly.MonthlyReport;
+import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.organisation.importing.FileLayoutRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.passport.author.PassportPermit;
+import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.supply.attachment.FileAttachment;
+import com.jitrace.app.supply.consent.SupplyConsent;
+import com.jitrace.app.supply.link.SupplyShipmentRepository;
+import com.jitrace.app.supply.purchasing.OrderLinkRepository;
+import com.jitrace.app.supply.receiving.WaitingScanRepository;
+import com.jitrace.app.supply.registration.SupplierSheetRepository;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Writes an organisation's tables as JSON Lines, each in many short transactions. */
+record TableExportQueries(Databases databases, OrganisationId organisation, ExportZip zip) {
+    private static final List<String> LISTED = List.of("""
+            customer_state brand_field pack_choice pack_finding route route_receipt shop_order
+            lost_record restore_review rm_own_key
+            case_entry case_photo case_question case_question_item case_report label_design print_order
+            approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
+            delivery_report despatch despatch_entry discrepancy document item_check media_file file_import opening outbox part_allotment
+            part_draw part_hold part_number part_order part_record part_seal part_specification partner
+            partner_addressee problem_report product product_draft product_version production_lot quality_claim
+            quality_notice quality_notice_item quality_notice_step quality_notice_telling recall_answer receiving_gate
+            receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
+            sscc_serial unit_label brand_news warranty workshop service_entry
+            brand_colour site site_staff console_zone passport_version passport_grant epcis_event epcis_anchor epcis_query
+            alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
+
+    /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
+    static final List<String> NAMES = Stream.of(
+                    LISTED,
+                    Campaign.EXPORTED_TABLES,
+                    RuleSetRepository.EXPORTED_TABLES,
+                    UnsealingRepository.EXPORTED_TABLES,
+                    UnsealingCheckRepository.EXPORTED_TABLES,
+                    FirstLabel.EXPORTED_TABLES,
+                    MonthlyReport.EXPORTED_TABLES,
+                    BrandPhraseRepository.EXPORTED_TABLES,
+                    HiddenCodeRangeRepository.EXPORTED_TABLES,
+                    AlertRepository.EXPORTED_TABLES,
+                    SupplyShipmentRepository.EXPORTED_TABLES,
+                    SupplyConsent.EXPORTED_TABLES,
+                    TerritoryRow.EXPORTED_TABLES,
+                    CityCheckQueries.EXPORTED_TABLES,
+                    VisitedItemQueries.EXPORTED_TABLES,
+                    AdoptedSerials.EXPORTED_TABLES,
+                    HandlingOpenEvents.EXPORTED_TABLES,
+                    ArrivalQueries.EXPORTED_TABLES,
+                    MaterialRepository.EXPORTED_TABLES,
+                    PassportDraft.EXPORTED_TABLES,
+                    PassportPermit.EXPORTED_TABLES,
+                    TransportRepository.EXPORTED_TABLES,
+                    FileAttachment.EXPORTED_TABLES,
+                    SupplierSheetRepository.EXPORTED_TABLES,
+                    OrderLinkRepository.EXPORTED_TABLES,
+                    WaitingScanRepository.EXPORTED_TABLES,
+                    ServicePartRepository.EXPORTED_TABLES,
+                    FileLayoutRepository.EXPORTED_TABLES,
+                    GoodsMarkRepository.EXPORTED_TABLES)
+            .flatMap(List::stream)
+            .toList();
+
+    private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
+            "wrapped_key",
+            "token_hash",
+            "browser_hash",
+            "signed_batch",
+            "commit_key",
+            "source_hash",
+            "second_source_hash",
+            "source_hashes");
+    private static final int PAGE_ROWS_MAX = 1_000;
+
+    void write(String table) throws IOException {
+        zip.file("tables/" + table + ".jsonl");
+        List<String> key = databases.of(
+                organisation,
+                session -> Sql.of("SHOW KEYS FROM " + table + " WHERE Key_name = 'PRIMARY'")
+                        .list(session, row -> row.getString("Column_name")));
+        // runs share rows, but each gets one line
+        ItemRun.Joiner runs = new ItemRun.Joiner(run -> zip.line(line(run)));
+        Optional<Sql> rest = Optional.of(Sql.of("TRUE"));
+        while (rest.isPresent()) {
+            // the read model follows the packings of strangers too; their runs have no status
+            Sql page = Sql.of(
+                    "SELECT * FROM " + table + " WHERE ? ORDER BY " + String.join(", ", key) + " LIMIT ?",
+                    rest.get().andIf(table.equals("rm_run"), "status <> ''"),
+                    PAGE_ROWS_MAX);
+            // a plain read loses no race, so it is not repeated
+            rest = databases.of(
+                    organisation,
+                    session -> page.stream(session, row -> {
+                        if (table.equals("rm_run")) {
+                            RunRepository.runsOf(row).forEach(runs::add);
+                        } else {
+                            zip.line(json(row));
+                        }
+                        return behind(row, key);
+                    }));
+            zip.alive();
+        }
+        runs.finish();
+    }
+
+    /** Writes its few rows of the control database. */
+    void writeAccounts() throws IOException {
+        writeControl(
+                "organisation", "SELECT id, kind, name, domain, prefixes, created_at FROM organisation WHERE id = ?");
+        writeControl("party", "SELECT id, tenant_id, kind FROM party WHERE organisation_id = ?");
+        writeControl(
+                "account",
+                "SELECT id, login, display_name, roles, created_at, disabled_at FROM account WHERE organisation_id = ?");
+    }
+
+    private void writeControl(String table, String query) throws IOException {
+        zip.file("tables/" + table + ".jsonl");
+        databases
+                .control(session -> Sql.of(query, organisation.value()).list(session, TableExportQueries::json))
+                .forEach(zip::line);
+    }
+
+    /** Spelled out, because MariaDB uses no index for a comparison of tuples. */
+    private static Sql behind(ResultSet row, List<String> key) throws SQLException {
+        if (key.isEmpty()) {
+            return Sql.of("FALSE");
+        }
+        String column = key.getFirst();
+        Object value = row.getObject(column);
+        return Sql.of(
+                column + " > ? OR " + column + " = ? AND (?)", value, value, behind(row, key.subList(1, key.size())));
+    }
+
+    private static JsonObject line(ItemRun run) {
+        JsonObjectBuilder json = JsonFactory.object();
+        run.columns().forEach((name, value) -> {
+            if (value instanceof Integer number) {
+                json.add(name, number);
+            } else {
+                json.add(name, value.toString());
+            }
+        });
+        return json.build();
+    }
+
+    private static JsonObject json(ResultSet row) throws SQLException {
+        ResultSetMetaData columns = row.getMetaData();
+        JsonObjectBuilder json = JsonFactory.object();
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+            String name = columns.getColumnLabel(i);
+            if (!COLUMNS_LEFT_OUT.contains(name)) {
+                switch (row.getObject(i)) {
+                    case null -> json.addNull(name);
+                    case Number number -> json.add(name, new BigDecimal(number.toString()));
+                    case Boolean truth -> json.add(name, truth);
+                    case byte[] bytes -> json.add(name, Base64.getEncoder().encodeToString(bytes));
+                    default -> json.add(name, row.getString(i));
+                }
+            }
+        }
+        return json.build();
+    }
+}

@@ -1,0 +1,32 @@
+package com.jitrace.app.organisation.feature;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads all signs of use with one statement. They come from the data, so use by REST or by a file counts too. */
+@ApplicationScoped
+public class UsedFeatureQueries {
+    private final Sql query;
+
+    @Inject
+    UsedFeatureQueries(@Any Instance<FeatureUse> uses) {
+        query = Sql.joined(
+                " UNION ALL ",
+                uses.stream()
+                        .map(use -> Sql.of(
+                                "SELECT ? FROM DUAL WHERE EXISTS (?)",
+                                use.feature().name(),
+                                Sql.of(use.rows())))
+                        .toList());
+    }
+
+    public Set<Feature> in(Session session) {
+        return query.texts(session).stream().map(Feature::valueOf).collect(Collectors.toUnmodifiableSet());
+    }
+}

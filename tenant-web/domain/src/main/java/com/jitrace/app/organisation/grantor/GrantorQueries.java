@@ -1,0 +1,96 @@
+package com.jitrace.app.organisation.grantor;
+
+import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks a grantor at each use of an access, so that its end needs no write to a second database. Call it outside transactions. */
+@ApplicationScoped
+public class GrantorQueries {
+    private final Databases databases;
+    private final Clock clock;
+
+    @Inject
+    GrantorQueries(Databases databases, Clock clock) {
+        this.databases = databases;
+        this.clock = clock;
+    }
+
+    /** The user and the key of this request; empty for an account of single sign-on, whose removal at its provider can go unnoticed. */
+    public Optional<Grantor> of(SignedIn who) {
+        return databases
+                .readControl(session -> Sql.of(
+                                "SELECT generation FROM account WHERE id = ? AND disabled_at = 0 AND subject_hash IS NULL",
+                                who.accountId())
+                        .list(
+                                session,
+                                row -> new Grantor(
+                                        who.accountId(),
+                                        row.getInt(1),
+                                        Caller.current().keyLine())))
+                .stream()
+                .findFirst();
+    }
+
+    /** The same for a user who is known to be an administrator. */
+    public Grantor required(SignedIn admin) {
+        return of(admin).orElseThrow(() -> new NotAllowed("this account cannot give lasting access"));
+    }
+
+    /** The user and the key of this request, for a link that expires soon. So an account of single sign-on can make one too. */
+    public Grantor ofLink(SignedIn who) {
+        long generation =
+                databases.readControl(Sql.of("SELECT generation FROM account WHERE id = ?", who.accountId())::number);
+        return new Grantor(who.accountId(), (int) generation, Caller.current().keyLine());
+    }
+
+    /** Like {@link #holds}, and false too while the account has none of the roles that make such links. A link without an account lasts its term. */
+    public boolean holdsLink(Grantor grantor, Set<Role> roles) {
+        return grantor.isUnknown()
+                || databases.readControl(Sql.of(
+                                "? AND a.disabled_at = 0 AND (?)",
+                                counting(grantor),
+                                Sql.joined(
+                                        " OR ",
+                                        roles.stream()
+                                                .sorted()
+                                                .map(role -> Sql.of(
+                                                        "FIND_IN_SET(?, REPLACE(a.roles, ' ', ','))", role.name()))
+                                                .toList()))::number)
+                        > 0;
+    }
+
+    /** False for good once the account was disabled, reset or demoted, or the key revoked. */
+    public boolean holds(Grantor grantor) {
+        return databases.readControl(counting(grantor)::number) > 0;
+    }
+
+    /** The same, and false too when the key has expired without a successor. */
+    public boolean holdsWithValidKey(Grantor grantor) {
+        return grantor.keyLine().isEmpty()
+                ? holds(grantor)
+                : databases.readControl(Sql.of(
+                                "? AND EXISTS (SELECT 1 FROM api_key WHERE key_line = ? AND revoked_at = 0 AND expires_at > ?)",
+                                counting(grantor),
+                                grantor.keyLine(),
+                                clock.millis())::number)
+                        > 0;
+    }
+
+    private static Sql counting(Grantor grantor) {
+        return Sql.of(
+                "SELECT COUNT(*) FROM account a WHERE a.id = ? AND a.generation = ? AND NOT EXISTS"
+                        + " (SELECT 1 FROM api_key k WHERE k.key_line = ? AND k.account_id = a.id AND k.successor = '' AND k.revoked_at > 0)",
+                grantor.accountId(),
+                grantor.generation(),
+                grantor.keyLine());
+    }
+}

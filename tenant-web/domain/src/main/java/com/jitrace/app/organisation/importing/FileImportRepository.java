@@ -1,0 +1,155 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
+
+/** The table of uploaded files, in the caller's transaction. */
+record FileImportRepository(Session session) {
+    /** Below the 16 MiB that the database takes in one statement. */
+    private static final int CONTENT_BYTES_MAX = 15 << 20;
+
+    /** The table as it is stored. */
+    static String content(Table table) throws UnreadableTable {
+        String text = table.text();
+        if (text.chars().mapToLong(FileImportRepository::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
+            throw new UnreadableTable("table.too-much-text", CONTENT_BYTES_MAX >> 20);
+        }
+        return text;
+    }
+
+    /** In UTF-8, with its escape. */
+    private static int bytesInStatement(int c) {
+        if (c < 0x80) {
+            return c < ' ' || c == '"' || c == '\'' || c == '\\' ? 2 : 1;
+        }
+        return c < 0x800 || Character.isSurrogate((char) c) ? 2 : 3;
+    }
+
+    StagedFile add(
+            String id, String kind, ImportOptions options, String fileHash, String content, String account, long now) {
+        Sql.of(
+                        "INSERT INTO file_import (id, kind, options, file_hash, content, created_by, created_at, columns_chosen, submissions) VALUES (?, '', '')",
+                        List.of(id, kind, options.json().toString(), fileHash, content, account, now))
+                .execute(session);
+        return lock(id);
+    }
+
+    Optional<StagedFile> find(String id) {
+        return first(Sql.of("id = ?", Sql.ascii(id)));
+    }
+
+    StagedFile lock(String id) {
+        return first(Sql.of("id = ? FOR UPDATE", id)).orElseThrow();
+    }
+
+    /** The upload of the same file that is recorded, or whose job is running. */
+    Optional<StagedFile> committed(StagedFile file, Importer importer) {
+        return file.stage() == StagedFile.Stage.OPEN
+                ? file.commitKey(importer).flatMap(key -> first(Sql.of("commit_key = ?", key)))
+                : Optional.of(file);
+    }
+
+    /** The account's newest file of each kind. */
+    List<StagedFile> newest(String account, long since) {
+        Sql own = Sql.of("created_by = ? AND created_at > ?", account, since);
+        return Sql.of("SELECT DISTINCT kind FROM file_import WHERE ? ORDER BY kind", own).texts(session).stream()
+                .flatMap(kind -> first(Sql.of("? AND kind = ? ORDER BY created_at DESC LIMIT 1", own, kind)).stream())
+                .toList();
+    }
+
+    Table table(String id) {
+        String text = Sql.of("SELECT content FROM file_import WHERE id = ?", id)
+                .texts(session)
+                .getFirst();
+        return text.isEmpty() ? FieldFile.EMPTY.table() : Table.parse(text);
+    }
+
+    void choose(String id, ColumnChoices choices) {
+        update(id, Sql.of("columns_chosen = ?", choices.text()));
+    }
+
+    void replace(String id, String content, String fileHash) {
+        update(id, Sql.of("content = ?, file_hash = ?", content, fileHash));
+    }
+
+    /** The key is unique, so that of two uploads of one file only one gets past this. */
+    void start(StagedFile file, Importer importer, String job, List<Integer> leftOut) {
+        update(
+                file.id(),
+                Sql.of(
+                        "stage = 'RUNNING', job_id = NULLIF(?, ''), commit_key = NULLIF(?, ''), left_out = ?",
+                        job,
+                        file.commitKey(importer).orElse(""),
+                        joined(leftOut)));
+    }
+
+    void wrote(String id, ListOutcome.Stored stored) {
+        update(
+                id,
+                Sql.of(
+                        "items = items + ?, submissions = TRIM(CONCAT(submissions, ' ', ?))",
+                        stored.added() + stored.changed(),
+                        joined(stored.submissions())));
+    }
+
+    /** Only lists of events keep their rows. */
+    void finish(String id, long now) {
+        update(id, Sql.of("stage = 'RECORDED', committed_at = ?, content = IF(commit_key IS NULL, '', content)", now));
+    }
+
+    void reopen(String id) {
+        Sql.of("UPDATE file_import SET stage = 'OPEN', commit_key = NULL WHERE id = ? AND stage = 'RUNNING'", id)
+                .execute(session);
+    }
+
+    private void update(String id, Sql assignments) {
+        Sql.of("UPDATE file_import SET ? WHERE id = ?", assignments, id).execute(session);
+    }
+
+    private Optional<StagedFile> first(Sql condition) {
+        return Sql.of(
+                        "SELECT id, kind, options, file_hash, columns_chosen, created_by, stage, job_id, items, submissions, left_out FROM file_import WHERE ?",
+                        condition)
+                .list(session, FileImportRepository::read)
+                .stream()
+                .findFirst();
+    }
+
+    private static StagedFile read(ResultSet row) throws SQLException {
+        return new StagedFile(
+                row.getString("id"),
+                row.getString("kind"),
+                new ImportOptions(CanonicalJson.parse(row.getString("options").getBytes(StandardCharsets.UTF_8))),
+                row.getString("file_hash"),
+                ColumnChoices.parse(row.getString("columns_chosen")),
+                row.getString("created_by"),
+                StagedFile.Stage.valueOf(row.getString("stage")),
+                Objects.requireNonNullElse(row.getString("job_id"), ""),
+                row.getInt("items"),
+                split(row.getString("submissions")).map(Long::valueOf).toList(),
+                split(row.getString("left_out")).map(Integer::valueOf).toList());
+    }
+
+    private static String joined(List<? extends Number> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> split(@Nullable String numbers) {
+        return numbers == null || numbers.isEmpty() ? Stream.empty() : Stream.of(numbers.split(" ", -1));
+    }
+}

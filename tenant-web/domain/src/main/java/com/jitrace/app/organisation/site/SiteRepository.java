@@ -1,0 +1,93 @@
+package com.jitrace.app.organisation.site;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** The table of sites in one database, in the caller's transaction. */
+public record SiteRepository(Session session) {
+    private static final String COLUMNS = "id, party, kind, name, region, city, gln, link, closed, copied";
+    private static final int ROWS_PER_INSERT_MAX = 200;
+
+    /** The sites that fit a condition on the table's columns, by name. */
+    public List<Site> where(Sql condition, int rowsMax) {
+        return Sql.of("SELECT " + COLUMNS + " FROM site WHERE ? ORDER BY name, id LIMIT ?", condition, rowsMax)
+                .list(session, SiteRepository::site);
+    }
+
+    List<Site> where(Sql condition) {
+        return where(condition, Integer.MAX_VALUE);
+    }
+
+    /** The number of open sites of each partner. */
+    public Map<String, Long> countsByPartner(Sql condition) {
+        return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
+                .sums(session);
+    }
+
+    /** Adds the sites, or replaces those with their ids. */
+    void store(List<Site> sites) {
+        for (int first = 0; first < sites.size(); first += ROWS_PER_INSERT_MAX) {
+            Object[] rows = sites.subList(first, Math.min(sites.size(), first + ROWS_PER_INSERT_MAX)).stream()
+                    .map(one -> List.of(
+                            one.id(),
+                            one.party(),
+                            one.kind().name(),
+                            one.name(),
+                            one.region(),
+                            one.city(),
+                            one.gln(),
+                            one.link(),
+                            one.closed(),
+                            !one.editable()))
+                    .toArray();
+            Sql.of("REPLACE INTO site (" + COLUMNS + ") VALUES (?)" + ", (?)".repeat(rows.length - 1), rows)
+                    .execute(session);
+        }
+    }
+
+    /** Replaces the copies of a partner's own shops in its brand's database. */
+    boolean replaceCopies(String party, List<Site> shops) {
+        List<Site> copies = shops.stream()
+                .map(one -> new Site(
+                        one.id(),
+                        party,
+                        one.kind(),
+                        one.name(),
+                        one.region(),
+                        one.city(),
+                        one.gln(),
+                        one.link(),
+                        false,
+                        false))
+                .toList();
+        if (!copies.equals(where(Sql.of("party = ? AND copied = 1", party)))) {
+            Sql.of("DELETE FROM site WHERE party = ? AND copied = 1", party).execute(session);
+            store(copies);
+        }
+        return true;
+    }
+
+    private static Site site(ResultSet row) throws SQLException {
+        return new Site(
+                row.getString(1),
+                row.getString(2),
+                Site.Kind.valueOf(row.getString(3)),
+                row.getString(4),
+                row.getString(5),
+                row.getString(6),
+                row.getString(7),
+                row.getString(8),
+                row.getBoolean(9),
+                !row.getBoolean(10));
+    }
+
+    /** A query for the countries of the organisation's own open sites, as one text with blanks between them. */
+    public static Sql ownCountries() {
+        return Sql.of(
+                "SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0");
+    }
+}

@@ -1,0 +1,201 @@
+package com.jitrace.app.passport.version;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportSubject;
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** Reads versions from a brand's database. They are cut here, so that closed values do not reach the code that answers. */
+@ApplicationScoped
+public class PassportVersionRepository {
+    /** A pack's field with this id can name an item. */
+    public static final String SERIAL_FIELD = "serial";
+
+    public static final int HISTORY_ROWS_MAX = 50;
+
+    private static final int SCHEMAS_CACHED_MAX = 50;
+    private static final Sql FINAL = Sql.of("EXISTS (SELECT 1 FROM rm_lot c WHERE c.id = v.anchor)");
+    private static final Sql NOT_REFUSED =
+            Sql.of("EXISTS (SELECT 1 FROM outbox o WHERE o.id = v.outbox_id AND o.state <> 'REFUSED')");
+    private static final QueryCache.Query<Boolean> ANY = new QueryCache.Query<>("passport_version", "rm_lot");
+
+    /** One final version, by its time in milliseconds since 1970. */
+    public record Revision(long writtenAt, Granularity granularity) {}
+
+    private record StoredRow(
+            String subject, CanonicalJson header, List<GroupOpening> openings, PassportVersion.Anchor anchor) {}
+
+    private final DocumentRepository documentRepository;
+    private final QueryCache cache;
+    private final Cache<String, PassportSchema> schemas =
+            Caffeine.newBuilder().maximumSize(SCHEMAS_CACHED_MAX).build();
+
+    @Inject
+    PassportVersionRepository(DocumentRepository documentRepository, QueryCache cache) {
+        this.documentRepository = documentRepository;
+        this.cache = cache;
+    }
+
+    /** For each of the keys that has one, its newest final version that was written by this time. */
+    public List<PassportVersion> finalAt(Session session, List<String> keys, long millis, Audience audience) {
+        return newest(session, keys, Sql.of("v.written_at <= ? AND ?", millis, FINAL), audience);
+    }
+
+    /** The same with pending versions and all groups, for the brand's next change. */
+    public List<PassportVersion> latest(Session session, List<String> keys) {
+        return newest(session, keys, NOT_REFUSED, Audience.BRAND);
+    }
+
+    /** The same by key, in one query. */
+    public Map<String, PassportVersion> latestByKey(Session session, Set<String> keys) {
+        return read(
+                        session,
+                        Sql.of(
+                                "JOIN (SELECT v.subject, MAX(v.written_at) written_at FROM passport_version v WHERE v.subject IN (?) AND ? GROUP BY v.subject) n ON n.subject = v.subject AND n.written_at = v.written_at",
+                                keys,
+                                NOT_REFUSED),
+                        Audience.BRAND)
+                .stream()
+                .collect(Collectors.toMap(PassportVersion::subject, version -> version));
+    }
+
+    /** By index, the newest final public values of those items in first…last that have any of their own. */
+    Map<Integer, Map<String, String>> ofItems(Session session, String pack, String ref, int first, int last) {
+        if (!cache.get(session, ANY, List.of(ref), () -> exists(session, Sql.of("v.subject LIKE ?", ref + "/%")))) {
+            return Map.of();
+        }
+        Sql newest = Sql.of(
+                "SELECT v.subject, MAX(v.written_at) written_at FROM passport_version v WHERE v.subject BETWEEN ? AND ? AND ? GROUP BY v.subject",
+                PassportSubject.itemKey(ref, first),
+                PassportSubject.itemKey(ref, last),
+                FINAL);
+        Map<Integer, Map<String, String>> byIndex = new HashMap<>();
+        // a large release asks for many items that repeat the same texts, so each text is held once
+        Map<String, String> texts = new HashMap<>();
+        Sql.of(
+                "SELECT subject, openings FROM passport_version JOIN (?) n USING (subject, written_at) WHERE pack = ?",
+                newest,
+                pack)
+                .stream(session, row -> {
+            Map<String, String> values = new HashMap<>();
+            StoredValues.read(GroupOpening.read(parsed(row.getString(2)), Audience.PUBLIC)
+                            .getFirst()
+                            .values())
+                    .forEach((id, value) -> values.put(
+                            texts.computeIfAbsent(id, same -> same), texts.computeIfAbsent(value, same -> same)));
+            if (!values.isEmpty()) {
+                byIndex.put(PassportSubject.indexOf(row.getString(1)), Map.copyOf(values));
+            }
+            return true;
+        });
+        return byIndex;
+    }
+
+    /** Whether the product has a final version of one of these granularities; cached. */
+    public boolean hasAny(Session session, String productId, Granularity... wanted) {
+        List<String> names = Stream.of(wanted).map(Granularity::name).toList();
+        return cache.get(
+                session,
+                ANY,
+                List.of(productId, names),
+                () -> exists(session, Sql.of("v.product_id = ? AND v.granularity IN (?)", productId, names)));
+    }
+
+    /** The rows {@code serial, ref, item_index} of the items whose newest version has one of these serials. */
+    public static Sql withSerials(Collection<String> serials) {
+        return Sql.of(
+                "SELECT serial, LEFT(subject, 5) AS ref, CAST(SUBSTRING(subject, 7) AS SIGNED) AS item_index FROM passport_version v WHERE serial IN (?)"
+                        + " AND NOT EXISTS (SELECT 1 FROM passport_version n WHERE n.subject = v.subject AND n.written_at > v.written_at)",
+                serials);
+    }
+
+    /** The pack of the product's passports, if it has any. */
+    public Optional<String> packOf(Session session, String productId) {
+        return Sql.of(
+                        "SELECT v.pack FROM passport_version v WHERE v.product_id = ? AND ? LIMIT 1",
+                        productId,
+                        NOT_REFUSED)
+                .texts(session)
+                .stream()
+                .findFirst();
+    }
+
+    /** The newest {@value #HISTORY_ROWS_MAX} final versions up to this time, newest first. */
+    public List<Revision> history(Session session, List<String> keys, long millis) {
+        return Sql.of(
+                        "SELECT v.written_at, v.granularity FROM passport_version v WHERE v.subject IN (?) AND v.written_at <= ? AND ? ORDER BY v.written_at DESC LIMIT ?",
+                        keys,
+                        millis,
+                        FINAL,
+                        HISTORY_ROWS_MAX)
+                .list(session, row -> new Revision(row.getLong(1), Granularity.valueOf(row.getString(2))));
+    }
+
+    private static boolean exists(Session session, Sql condition) {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM passport_version v WHERE ? AND ?)", condition, FINAL)
+                        .number(session)
+                == 1;
+    }
+
+    private List<PassportVersion> newest(Session session, List<String> keys, Sql condition, Audience audience) {
+        return keys.stream()
+                .flatMap(key -> read(
+                        session,
+                        Sql.of("WHERE v.subject = ? AND ? ORDER BY v.written_at DESC LIMIT 1", key, condition),
+                        audience)
+                        .stream())
+                .toList();
+    }
+
+    private List<PassportVersion> read(Session session, Sql which, Audience audience) {
+        return Sql.of(
+                        "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, a.leaf_index FROM passport_version v LEFT JOIN rm_lot a ON a.id = v.anchor ?",
+                        which)
+                .list(
+                        session,
+                        row -> new StoredRow(
+                                row.getString(1),
+                                parsed(row.getString(2)),
+                                GroupOpening.read(parsed(row.getString(3)), audience),
+                                new PassportVersion.Anchor(
+                                        row.getInt(4),
+                                        row.getInt(5),
+                                        row.getString(6),
+                                        Optional.ofNullable(row.getObject(7, Long.class)))))
+                .stream()
+                .map(row -> new PassportVersion(
+                        row.subject(),
+                        row.header(),
+                        schema(session, row.header().text("schema")),
+                        row.openings(),
+                        row.anchor()))
+                .toList();
+    }
+
+    private PassportSchema schema(Session session, String hash) {
+        return schemas.get(
+                hash,
+                missing -> new PassportSchema(documentRepository.document(session, hash).orElseThrow()));
+    }
+
+    private static CanonicalJson parsed(String column) {
+        return CanonicalJson.parse(column.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,37 @@
+package com.jitrace.app.supply.gate;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** The part numbers of receiving gates, in the caller's transaction. */
+public record GatePartRepository(Session session) {
+    /** The part numbers of a gate and those of the other open gates. */
+    public Expectation expectation(String gate) {
+        // with the gates, which the caller then finds in its session
+        List<GatePart> all = session
+                .createQuery(
+                        "select p, g from GatePart p, ReceivingGate g where g.id = p.id.gateId and g.closedAt = 0",
+                        Object[].class)
+                .list()
+                .stream()
+                .map(row -> (GatePart) row[0])
+                .toList();
+        Set<String> here = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        all.forEach(part -> (part.gateId().equals(gate) ? here : others).add(part.productId()));
+        return new Expectation(here, others);
+    }
+
+    /** The part numbers of a gate, even if it is closed. */
+    public List<String> of(String gate) {
+        return session
+                .createQuery("from GatePart p where p.id.gateId = :gate order by p.id.productId", GatePart.class)
+                .setParameter("gate", gate)
+                .list()
+                .stream()
+                .map(GatePart::productId)
+                .toList();
+    }
+}

@@ -1,0 +1,164 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Queries for part numbers, specifications and records in one organisation's database, in the caller's transaction. */
+public final class PartRepository {
+    /** Most rows in one result. */
+    public static final int ROWS_MAX = 2_000;
+
+    private final Session session;
+
+    public PartRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The part number of a product, if this brand has made it one. */
+    public Optional<PartNumber> number(String product) {
+        return Optional.ofNullable(session.find(PartNumber.class, Sql.ascii(product)));
+    }
+
+    /** The brand's part numbers. */
+    public List<PartNumber> numbers() {
+        return session.createQuery("from PartNumber p order by p.productId", PartNumber.class)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** The newest specification of a part number. */
+    public Optional<SpecificationVersion> specification(String product) {
+        return number(product)
+                .map(found -> session.find(
+                        SpecificationVersion.class, new SpecificationVersion.Id(product, found.version())));
+    }
+
+    /** Every version of a part number's specification, the newest first. */
+    public List<SpecificationVersion> versions(String product) {
+        return session.createQuery(
+                        "from SpecificationVersion v where v.id.productId = :product order by v.id.version desc",
+                        SpecificationVersion.class)
+                .setParameter("product", product)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** The version of a part number's specification with this hash. */
+    public Optional<SpecificationVersion> specification(String product, String hash) {
+        return session.createQuery(
+                        "from SpecificationVersion v where v.id.productId = :product and v.hash = :hash"
+                                + " order by v.id.version",
+                        SpecificationVersion.class)
+                .setParameter("product", product)
+                .setParameter("hash", hash)
+                .setMaxResults(1)
+                .uniqueResultOptional();
+    }
+
+    /** A specification with this hash, of any part number. */
+    public Optional<SpecificationVersion> specificationOf(String hash) {
+        return session.createQuery(
+                        "from SpecificationVersion v where v.hash = :hash order by v.id.productId, v.id.version",
+                        SpecificationVersion.class)
+                .setParameter("hash", hash)
+                .setMaxResults(1)
+                .uniqueResultOptional();
+    }
+
+    /**
+     * The records of an item or of its lot, newest first. Valid is only the one whose commitment is in the certified commission entry; the chain
+     * refused the others or does not have them yet.
+     */
+    public List<StoredRecord> records(String ref, int index) {
+        return records(ref, index, index);
+    }
+
+    /** The records of items first…last of a batch, newest first; at most 2,000. */
+    public List<StoredRecord> records(String ref, int first, int last) {
+        return session.createQuery(
+                        "from StoredRecord r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
+                                + " order by r.writtenAt desc, r.firstIndex",
+                        StoredRecord.class)
+                .setParameter("ref", ref)
+                .setParameter("first", first)
+                .setParameter("last", last)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** The rows {@code serial, ref, item_index} of the single parts whose makers gave them one of these serials. */
+    public static Sql withSerials(Collection<String> serials) {
+        return Sql.of(
+                "SELECT serial, ref, first_index AS item_index FROM part_record WHERE serial IN (?) AND first_index = last_index",
+                serials);
+    }
+
+    /** Those of these serial numbers that a record of this part number has. */
+    public Set<String> usedSerials(String product, List<String> serials) {
+        return serials.isEmpty()
+                ? Set.of()
+                : Set.copyOf(Sql.of(
+                                "SELECT serial FROM part_record WHERE product_id = ? AND serial IN (?)",
+                                product,
+                                serials)
+                        .texts(session));
+    }
+
+    /** The records with this serial or lot number, of any maker. There is no limit, because a recall must reach the whole lot. */
+    public List<StoredRecord> numbered(String serial) {
+        return serial.isEmpty()
+                ? List.of()
+                : session
+                        .createQuery(
+                                "from StoredRecord r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
+                                StoredRecord.class)
+                        .setParameter("serial", serial)
+                        .setReadOnly(true)
+                        .list()
+                        .stream()
+                        // the database ignores upper and lower case and trailing blanks when it compares
+                        .filter(record ->
+                                record.serial().equals(serial) || record.lot().equals(serial))
+                        .toList();
+    }
+
+    /** The record with this commitment. */
+    public Optional<StoredRecord> opening(String commitment) {
+        return Optional.ofNullable(session.find(StoredRecord.class, commitment));
+    }
+
+    /** A record as this organisation can read it; values that it cannot open stay sealed. */
+    public PartRecord.Read read(StoredRecord stored) {
+        PartRecord.Read plain = PartRecord.read(stored.content(), Map.of());
+        if (plain.sealed().isEmpty()) {
+            return plain;
+        }
+        Map<String, CanonicalJson> opened = new HashMap<>();
+        seals(stored).forEach(seal -> opened.put(seal.commitment(), seal.content()));
+        return PartRecord.read(stored.content(), opened);
+    }
+
+    public List<StoredSeal> seals(StoredRecord stored) {
+        return session.createQuery("from StoredSeal s where s.recordCommitment = :record", StoredSeal.class)
+                .setParameter("record", stored.commitment())
+                .list();
+    }
+
+    public void keep(StoredRecord stored, List<PartRecord.Seal> seals) {
+        session.persist(stored);
+        seals.forEach(seal -> session.persist(new StoredSeal(stored.commitment(), seal.opening())));
+    }
+
+    /** The rows of this organisation's outbox that register items of a batch. */
+    public List<Long> submissions(String ref) {
+        return Sql.of("SELECT DISTINCT outbox_id FROM part_record WHERE ref = ? AND outbox_id > 0", ref)
+                .list(session, row -> row.getLong(1));
+    }
+}

@@ -1,0 +1,261 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.receiving.GateScan;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** Sums up each part number of each supplier. A piece counts for the supplier that drew its code. */
+@ApplicationScoped
+public class SupplierRatingQueries {
+    /** Most pieces in a list of refused ones. */
+    public static final int REFUSED_PIECES_MAX = 200;
+
+    private static final Duration NEW_FOR = Duration.ofDays(7);
+    private static final String PLACES = """
+        SELECT CASE WHEN status = 'released' AND addressee = ? THEN 'coming'
+                    WHEN status = 'released' AND custodian = ? AND addressee = '' THEN 'here' ELSE status END AS place_of, SUM(items)
+        FROM rm_holding WHERE ref IN (?) GROUP BY place_of""";
+
+    /** Pieces of a part number that a manufacturer holds back or has recalled. */
+    public record Stopped(String customer, String part, long held, long recalled) {}
+
+    /** A piece that a gate keeps out or sent back, with the first reason against it. */
+    public record RefusedPiece(String ref, int index, Reason reason, List<Finding> findings) {}
+
+    private record Piece(String ref, int index, List<Finding> findings) {
+        RefusedPiece against(Reason reason) {
+            return new RefusedPiece(ref, index, reason, findings);
+        }
+    }
+
+    private record Supply(String party, String supplier, String product, String part, List<String> refs) {
+        String key() {
+            return party + "-" + product;
+        }
+    }
+
+    /** @param recalled the indices by batch */
+    private record Blocked(long held, Map<String, BitSet> recalled, long inStock) {
+        long recalledPieces() {
+            return recalled.values().stream().mapToLong(BitSet::cardinality).sum();
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final Customers customers;
+    private final Organisations organisations;
+    private final ReadModelQueries readModelQueries;
+    private final OrderingParts orders;
+
+    @Inject
+    SupplierRatingQueries(
+            UnitOfWork unitOfWork,
+            Customers customers,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            OrderingParts orders) {
+        this.unitOfWork = unitOfWork;
+        this.customers = customers;
+        this.organisations = organisations;
+        this.readModelQueries = readModelQueries;
+        this.orders = orders;
+    }
+
+    /** By the names of part and supplier. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<SupplyFigures> all() {
+        OrganisationId self = unitOfWork.user().organisation();
+        String brand = organisations.ownParty(self).map(Party::id).orElse("");
+        List<PartOrder> placed = orders.placed();
+        return unitOfWork.inDatabaseOf(self, session -> {
+            BlockedParts marks = new BlockedParts(session, readModelQueries);
+            return supplies(session, Sql.of("TRUE")).stream()
+                    .map(supply -> {
+                        Blocked blocked = blocked(session, marks, supply, brand);
+                        return new SupplyFigures(
+                                supply.key(),
+                                supply.supplier(),
+                                supply.part(),
+                                whereabouts(session, supply, brand, blocked),
+                                quality(session, supply, blocked),
+                                placed.stream()
+                                        .filter(order -> order.key().party().equals(supply.party())
+                                                && order.key().product().equals(supply.product()))
+                                        .toList());
+                    })
+                    .toList();
+        });
+    }
+
+    /** The pieces behind the number of refused ones, newest first; none for a key that this organisation does not have. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+    public List<RefusedPiece> refused(String key) {
+        return unitOfWork.inOwnDatabase(session -> Sql.of(
+                        "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
+                                + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
+                        Sql.ascii(key),
+                        REFUSED_PIECES_MAX)
+                .list(
+                        session,
+                        row -> GateScan.reasons(row.getString(3)).stream()
+                                .filter(Reason::isAgainstPart)
+                                .findFirst()
+                                .map(
+                                        new Piece(row.getString(1), row.getInt(2), Finding.read(row.getString(4)))
+                                                ::against))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList());
+    }
+
+    /** What the signed-in supplier's manufacturers hold back or have recalled of its parts. It is not told where they are. */
+    @Allowed(Role.SUPPLIER)
+    public List<Stopped> stopped() {
+        return stopped(Sql.of("TRUE"));
+    }
+
+    /** The same for the part numbers with a hold or recall of the last seven days. */
+    @Allowed(Role.SUPPLIER)
+    public List<Stopped> newlyStopped() {
+        long since = unitOfWork.now() - NEW_FOR.toMillis();
+        return stopped(Sql.of(
+                "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION SELECT target FROM rm_recall WHERE block_time > ?) n"
+                        + " WHERE d.allotment_id = a.id AND n.target IN (d.ref, a.product_id))",
+                since,
+                since));
+    }
+
+    private List<Stopped> stopped(Sql wanted) {
+        return customers.each((session, customer) -> {
+            BlockedParts marks = new BlockedParts(session, readModelQueries);
+            return supplies(session, Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
+                    .map(supply -> {
+                        Blocked blocked = blocked(session, marks, supply, customer.brandParty());
+                        return new Stopped(customer.name(), supply.part(), blocked.held(), blocked.recalledPieces());
+                    })
+                    .filter(one -> one.held() + one.recalled() > 0)
+                    .toList();
+        });
+    }
+
+    private static List<Supply> supplies(Session session, Sql wanted) {
+        return Sql.of(
+                        "SELECT a.party_id, s.name, a.product_id, p.name, a.id FROM part_allotment a JOIN partner s ON s.party_id = a.party_id"
+                                + " JOIN product p ON p.id = a.product_id WHERE ? ORDER BY p.name, s.name",
+                        wanted)
+                .list(
+                        session,
+                        row -> new Supply(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                Sql.of("SELECT ref FROM part_draw WHERE allotment_id = ?", row.getString(5))
+                                        .texts(session)));
+    }
+
+    private Blocked blocked(Session session, BlockedParts marks, Supply supply, String brand) {
+        long held = 0;
+        Map<String, BitSet> recalled = new TreeMap<>();
+        long inStock = 0;
+        for (String ref : supply.refs()) {
+            for (Run run : marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(session, ref) : List.<Run>of()) {
+                ItemState state = run.state();
+                if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
+                        .contains(state.status())) {
+                    held += marks.held(ref, run).cardinality();
+                    marks.recalled(supply.product(), ref, run).stream()
+                            .forEach(bit -> recalled.computeIfAbsent(ref, first -> new BitSet())
+                                    .set(run.first() + bit));
+                }
+                if (state.status().equals(ItemState.RELEASED)
+                        && state.custodian().equals(brand)
+                        && state.addressee().isEmpty()) {
+                    inStock += marks.either(supply.product(), ref, run).cardinality();
+                }
+            }
+            session.clear();
+        }
+        return new Blocked(held, recalled, inStock);
+    }
+
+    private static SupplyFigures.Whereabouts whereabouts(
+            Session session, Supply supply, String brand, Blocked blocked) {
+        Map<String, Long> places = Sql.of(PLACES, brand, brand, supply.refs()).sums(session);
+        long atGate = Sql.of(
+                        "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
+                        WaitingPartQueries.lying(brand),
+                        supply.refs())
+                .number(session);
+        long sentBack = Sql.of(
+                        "SELECT COUNT(*) FROM ? WHERE p.state = 'RETURNED' AND p.ref IN (?) AND r.status = 'released' AND r.addressee <> ?",
+                        WaitingPartQueries.WITH_RUNS,
+                        supply.refs(),
+                        brand)
+                .number(session);
+        return new SupplyFigures.Whereabouts(
+                places.getOrDefault("coming", 0L) - atGate,
+                atGate,
+                places.getOrDefault("here", 0L) - blocked.inStock(),
+                blocked.inStock(),
+                places.getOrDefault(ItemState.CONSUMED, 0L),
+                places.getOrDefault(ItemState.DESTROYED, 0L),
+                sentBack);
+    }
+
+    private static SupplyFigures.Quality quality(Session session, Supply supply, Blocked blocked) {
+        Map<String, Long> judged = Sql.of(
+                        "SELECT IF(state = 'IN', '', refused_for) AS against_it, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY against_it",
+                        supply.refs())
+                .sums(session);
+        Map<Reason, Long> refused = new TreeMap<>();
+        judged.forEach((reasons, pieces) -> GateScan.reasons(reasons).stream()
+                .filter(Reason::isAgainstPart)
+                .findFirst()
+                .ifPresent(reason -> refused.merge(reason, pieces, Long::sum)));
+        return new SupplyFigures.Quality(
+                judged.values().stream().mapToLong(Long::longValue).sum(),
+                refused.entrySet().stream()
+                        .map(one -> new SupplyFigures.Refused(one.getKey(), one.getValue()))
+                        .toList(),
+                blocked.recalled().entrySet().stream()
+                        .mapToLong(batch -> accepted(session, batch.getKey(), batch.getValue()))
+                        .sum());
+    }
+
+    /** How many of these pieces of a batch came in. */
+    private static long accepted(Session session, String ref, BitSet pieces) {
+        return Sql.of(
+                        "SELECT item_index FROM receiving_part WHERE ref = ? AND state = 'IN' AND item_index BETWEEN ? AND ?",
+                        ref,
+                        pieces.nextSetBit(0),
+                        pieces.length() - 1)
+                .list(session, row -> row.getInt(1))
+                .stream()
+                .filter(pieces::get)
+                .count();
+    }
+}

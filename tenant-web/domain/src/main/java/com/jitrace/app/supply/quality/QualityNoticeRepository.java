@@ -1,0 +1,146 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.persistence.LockModeType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** The quality notices in an organisation's database, in the caller's transaction. */
+record QualityNoticeRepository(Session session) {
+    static final int ROWS_MAX = 500;
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
+
+    /** Newest first. */
+    List<QualityNotice> all(int offset) {
+        return session.createQuery("from QualityNotice n order by n.enteredAt desc, n.id", QualityNotice.class)
+                .setFirstResult(offset)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    Optional<QualityNotice> find(String id) {
+        return ID.matcher(id).matches() ? Optional.ofNullable(session.find(QualityNotice.class, id)) : Optional.empty();
+    }
+
+    /** A notice that this organisation handles, locked for a change: other transactions wait until this one ends. */
+    Optional<QualityNotice> handled(String id) {
+        return ID.matcher(id).matches()
+                ? Optional.ofNullable(session.find(QualityNotice.class, id, LockModeType.PESSIMISTIC_WRITE))
+                        .filter(found -> found.state() != QualityNotice.State.GIVEN)
+                : Optional.empty();
+    }
+
+    List<NoticeItems> items(QualityNotice notice) {
+        return session.createQuery(
+                        "from NoticeItems i where i.id.noticeId = :notice order by i.id.place", NoticeItems.class)
+                .setParameter("notice", notice.id())
+                .list();
+    }
+
+    Goods goods(QualityNotice notice) {
+        return new Goods(
+                notice.lot(), items(notice).stream().map(NoticeItems::stretch).toList());
+    }
+
+    /**
+     * Stores the items that a notice covers.
+     *
+     * @param telling id of the delivery, or "" when this organisation handles the notice
+     */
+    void keep(QualityNotice notice, String telling, List<Origin.Stretch> stretches, int place) {
+        for (int i = 0; i < stretches.size(); i++) {
+            session.persist(new NoticeItems(notice.id(), place + i, telling, stretches.get(i)));
+        }
+    }
+
+    NoticeRecall recall(QualityNotice notice) {
+        return NoticeRecall.of(steps(notice).stream()
+                .filter(step -> step.state() == QualityNotice.State.RECALL_ASKED)
+                .flatMap(step -> step.outcome().stream())
+                .map(approval -> session.find(ApprovalRequest.class, approval).state())
+                .collect(Collectors.toSet()));
+    }
+
+    /** Oldest first. */
+    List<NoticeStep> steps(QualityNotice notice) {
+        return session.createQuery(
+                        "from NoticeStep s where s.id.noticeId = :notice order by s.id.place", NoticeStep.class)
+                .setParameter("notice", notice.id())
+                .list();
+    }
+
+    /** Adds a step to a locked notice. */
+    void step(QualityNotice notice, Deed deed) {
+        int place = steps(notice).size() + 1;
+        session.persist(new NoticeStep(
+                new NoticeStep.Id(notice.id(), place),
+                deed.done(),
+                deed.by(),
+                deed.now(),
+                deed.words(),
+                deed.outcome()));
+        session.flush();
+    }
+
+    /** A step to be added to a notice. */
+    record Deed(QualityNotice.State done, SignedIn by, long now, String words, List<String> outcome) {}
+
+    List<NoticeDelivery> tellings(QualityNotice notice) {
+        return session.createQuery(
+                        "from NoticeDelivery t where t.noticeId = :notice order by t.id", NoticeDelivery.class)
+                .setParameter("notice", notice.id())
+                .list();
+    }
+
+    List<QualityNotice> warningCustomers() {
+        return session.createQuery("from QualityNotice n where n.warnsCustomers", QualityNotice.class)
+                .list();
+    }
+
+    /** Those from this source that have not ended, locked for a change. */
+    List<QualityNotice> passedOnBy(String source) {
+        return session
+                .createQuery(
+                        "select n.id from QualityNotice n where n.source = :source and n.endedAt = 0 order by n.id",
+                        String.class)
+                .setParameter("source", source)
+                .list()
+                .stream()
+                .flatMap(id -> handled(id).stream())
+                .toList();
+    }
+
+    /** Without entities, because a maker's warning can have any number of ranges. */
+    Pieces pieces(QualityNotice notice) {
+        return Pieces.of(Sql.of(
+                        "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                .list(
+                        session,
+                        row -> new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))));
+    }
+
+    void replaceItems(QualityNotice notice, Pieces items) {
+        session.flush();
+        Sql.of("DELETE FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                .execute(session);
+        List<List<Object>> rows = new ArrayList<>();
+        items.stretches()
+                .forEach(some -> rows.add(List.of(
+                        notice.id(),
+                        rows.size(),
+                        some.ref(),
+                        some.span().first(),
+                        some.span().last())));
+        Sql.insert(
+                session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads the decisions of a receiving gate, with their present state on the chain. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+public class DecidedScanRepository {
+    /** Most decisions in one list. */
+    public static final int ROWS_MAX = 200;
+
+    /** The state of a decision on the chain. */
+    public enum Standing {
+        /** Nothing was sent to the chain: the scanned thing is no part of this organisation, or the same refusal was sent shortly before. */
+        NOTED,
+        /** On its way to the chain; an accepted part counts as received only once it is final. */
+        WAITING,
+        /** The chain has it. */
+        FINAL,
+        /** The chain refused it; an accepted part must then be put aside. */
+        REFUSED
+    }
+
+    /**
+     * A decision.
+     *
+     * @param product name of the part number, or ""
+     * @param chainReason the chain's coded reason for a refusal, or ""
+     */
+    public record View(GateScan scan, String product, Standing standing, String chainReason) {}
+
+    private final Databases databases;
+    private final Catalogue catalogue;
+    private final CurrentUser user;
+
+    @Inject
+    DecidedScanRepository(Databases databases, Catalogue catalogue, CurrentUser user) {
+        this.databases = databases;
+        this.catalogue = catalogue;
+        this.user = user;
+    }
+
+    /**
+     * The decisions of a gate, newest first; empty when the organisation has no such gate.
+     *
+     * @param before only decisions with a smaller number; the largest long for the newest
+     */
+    public Optional<List<View>> newest(String gate, long before, int rowsMax) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
+                        .map(found -> session
+                                .createQuery(
+                                        "from GateScan s where s.gateId = :gate and s.place < :before order by s.place desc",
+                                        GateScan.class)
+                                .setParameter("gate", gate)
+                                .setParameter("before", before)
+                                .setMaxResults(Math.min(rowsMax, ROWS_MAX))
+                                .list()
+                                .stream()
+                                .map(scan -> view(session, scan))
+                                .toList()));
+    }
+
+    /** The decisions about a part and about the units in which it was shipped, oldest first. */
+    public List<GateScan> about(String ref, int index) {
+        return databases.of(
+                user.required().organisation(),
+                session -> Sql.of(
+                                "SELECT id, decided_at, place FROM receiving_scan WHERE ref = ? AND item_index = ? UNION SELECT id, decided_at, place FROM receiving_scan WHERE unit_id IN"
+                                        + " (SELECT via_unit FROM rm_event WHERE ref = ? AND act = 'ship' AND ? BETWEEN first_index AND last_index) ORDER BY decided_at, place LIMIT ?",
+                                ref,
+                                index,
+                                ref,
+                                index,
+                                ROWS_MAX)
+                        .texts(session)
+                        .stream()
+                        .map(id -> session.find(GateScan.class, id))
+                        // a unit's label that is scanned again says nothing about the part
+                        .filter(scan -> scan.unit().isEmpty() || !scan.reasons().contains(Reason.ALREADY_RECEIVED))
+                        .toList());
+    }
+
+    public Optional<View> find(String scan) {
+        return databases.of(
+                user.required().organisation(),
+                session ->
+                        Optional.ofNullable(session.find(GateScan.class, scan)).map(found -> view(session, found)));
+    }
+
+    private View view(Session session, GateScan scan) {
+        OutboxRow row = scan.outboxId() == 0 ? null : session.find(OutboxRow.class, scan.outboxId());
+        return new View(
+                scan,
+                scan.productId().isEmpty()
+                        ? ""
+                        : catalogue
+                                .find(session, scan.productId())
+                                .map(Product::name)
+                                .orElse(""),
+                row == null
+                        ? Standing.NOTED
+                        : switch (row.state()) {
+                            case WAITING, HELD, SUBMITTED -> Standing.WAITING;
+                            case FINAL -> Standing.FINAL;
+                            case REFUSED -> Standing.REFUSED;
+                        },
+                row == null ? "" : row.reason());
+    }
+}

@@ -1,0 +1,158 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.hold.PartHold;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads and writes where parts stand at the gates, in the caller's transaction. A caller that decides holds {@link DecisionLog#lock}. */
+record GateMemoryRepository(Session session) {
+    private static final int ROWS_AT_ONCE = 500;
+    private static final String READ = """
+        SELECT p.item_index, p.sender, p.state, p.reasons, p.sample, p.findings, p.scan_id,
+               o.state IN ('WAITING', 'SUBMITTED') OR o.state = 'FINAL' AND o.height > ?
+        FROM receiving_part p LEFT JOIN outbox o ON o.id = p.outbox_id
+        WHERE p.ref = ? AND p.item_index BETWEEN ? AND ?""";
+    private static final String WRITE = """
+        INSERT INTO receiving_part (ref, item_index, product_id, sender, unit_id, state, reasons, refused_for,
+            sample, findings, gate_id, scan_id, outbox_id, changed_at) VALUES ?
+        ON DUPLICATE KEY UPDATE sender = VALUES(sender), unit_id = VALUES(unit_id), state = VALUES(state),
+            reasons = VALUES(reasons), refused_for = IF(VALUES(refused_for) = '', refused_for, VALUES(refused_for)),
+            sample = VALUES(sample), findings = VALUES(findings), gate_id = VALUES(gate_id), scan_id = VALUES(scan_id),
+            outbox_id = GREATEST(outbox_id, VALUES(outbox_id)), order_id = 0, changed_at = VALUES(changed_at)""";
+
+    /** @param moving whether a gate moved the part by an entry that the facts do not include yet */
+    private record Row(String sender, PartStanding standing, boolean moving) {}
+
+    /**
+     * Adds earlier decisions to certified facts.
+     *
+     * @param height of the read model from which the facts come
+     */
+    List<KnownPart> complete(List<KnownPart> parts, long height) {
+        Map<String, Map<Integer, Row>> rows = new HashMap<>();
+        parts.stream()
+                .map(KnownPart::item)
+                .collect(Collectors.groupingBy(PartItem::ref, Collectors.summarizingInt(PartItem::index)))
+                .forEach((ref, indexes) -> rows.put(ref, read(ref, indexes, height)));
+        return parts.stream()
+                .map(part -> {
+                    Row row = rows.getOrDefault(part.item().ref(), Map.of())
+                            .get(part.item().index());
+                    return row == null ? part : complete(part, row);
+                })
+                .toList();
+    }
+
+    private Map<Integer, Row> read(String ref, IntSummaryStatistics indexes, long height) {
+        return Sql.of(READ, height, ref, indexes.getMin(), indexes.getMax())
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getInt(1),
+                                new Row(
+                                        row.getString(2),
+                                        new PartStanding(
+                                                PartState.valueOf(row.getString(3)),
+                                                GateScan.reasons(row.getString(4)),
+                                                PartStanding.Sample.valueOf(row.getString(5)),
+                                                Finding.read(row.getString(6)),
+                                                row.getString(7)),
+                                        row.getBoolean(8))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static KnownPart complete(KnownPart part, Row row) {
+        boolean moving = row.moving() && part.facts().where() != ScanFacts.Whereabouts.ENDED;
+        ScanFacts.Known facts = moving ? part.facts().at(destination(row.standing())) : part.facts();
+        return new KnownPart(
+                part.item(),
+                part.lot(),
+                part.sender().isEmpty() ? row.sender() : part.sender(),
+                facts.where() == ScanFacts.Whereabouts.ARRIVING ? "" : part.unit(),
+                facts,
+                row.standing().and(part.standing().findings()),
+                part.entered());
+    }
+
+    /** A part that moves and is neither in nor sent back was taken out of its unit. */
+    private static ScanFacts.Whereabouts destination(PartStanding standing) {
+        if (standing.state() == PartState.RETURNED) {
+            return ScanFacts.Whereabouts.ELSEWHERE;
+        }
+        return standing.state() == PartState.IN || standing.reasons().contains(Reason.PUT_ASIDE)
+                ? ScanFacts.Whereabouts.HERE
+                : ScanFacts.Whereabouts.ARRIVING;
+    }
+
+    /** Stores where a decision left these parts, and books those that came in on open orders. */
+    void keep(GateScan scan, List<KnownPart> parts) {
+        boolean moved = scan.judged().moves();
+        write(parts, Sql.of("?, ?, ?, ?", scan.gateId(), scan.id(), moved ? scan.outboxId() : 0, scan.decidedAt()));
+        if (scan.decision() == Decision.ACCEPT) {
+            new OrderBookingRepository(session).book(Sql.of("scan_id = ?", scan.id()));
+        }
+    }
+
+    /** Notes that this very part must be measured, so that it cannot slip in after another one was. */
+    void awaitMeasurement(ReceivingGate gate, KnownPart part, long now) {
+        write(
+                List.of(part.with(part.standing().with(PartStanding.Sample.DUE)).becomes(PartState.MEASURE, List.of())),
+                Sql.of("?, ?, 0, ?", gate.id(), part.standing().scan(), now));
+    }
+
+    /** Parts that were accepted and then put aside are in again once their hold is lifted. */
+    void lifted(PartHold.Target target) {
+        Sql held = Sql.of(
+                "ref = ? AND item_index BETWEEN ? AND ? AND reasons = 'PUT_ASIDE'",
+                target.target(),
+                target.first(),
+                target.last());
+        Sql.of(
+                        "UPDATE receiving_part p SET state = 'IN' WHERE ? AND NOT EXISTS (SELECT 1 FROM part_hold h WHERE h.lifted_at = 0"
+                                + " AND h.target = p.ref AND p.item_index BETWEEN h.first_index AND h.last_index)",
+                        held)
+                .execute(session);
+        new OrderBookingRepository(session).book(held);
+        Sql.of("UPDATE receiving_part SET reasons = '' WHERE ? AND state = 'IN'", held)
+                .execute(session);
+    }
+
+    private void write(List<KnownPart> parts, Sql decision) {
+        for (int at = 0; at < parts.size(); at += ROWS_AT_ONCE) {
+            Object[] rows = parts.subList(at, Math.min(parts.size(), at + ROWS_AT_ONCE)).stream()
+                    .map(part -> Sql.of("(?, ?)", columns(part), decision))
+                    .toArray();
+            Sql.of(WRITE, Sql.of("?" + ", ?".repeat(rows.length - 1), rows)).execute(session);
+        }
+    }
+
+    private static List<Object> columns(KnownPart part) {
+        PartStanding standing = part.standing();
+        return List.of(
+                part.item().ref(),
+                part.item().index(),
+                part.item().product(),
+                part.sender(),
+                part.unit(),
+                standing.state().name(),
+                Reason.written(standing.reasons()),
+                Reason.written(standing.reasons().stream()
+                        .filter(Reason::isAgainstPart)
+                        .toList()),
+                standing.sample().name(),
+                Finding.written(standing.findings()));
+    }
+}

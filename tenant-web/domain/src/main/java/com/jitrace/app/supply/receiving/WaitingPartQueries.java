@@ -1,0 +1,226 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Lists the parts that wait at a gate to be fetched, measured or decided about. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class WaitingPartQueries {
+    /** Most parts and units in one list. */
+    public static final int ROWS_MAX = 100;
+
+    /** The rows {@code p} of the parts that gates have seen, with their runs {@code r}; sold parts may be missing. */
+    public static final Sql WITH_RUNS = Sql.of("""
+        receiving_part p JOIN rm_run r ON r.ref = p.ref AND r.first_index = (
+            SELECT f.first_index FROM rm_run f WHERE f.ref = p.ref AND f.first_index <= p.item_index
+            ORDER BY f.first_index DESC LIMIT 1) AND ?""", RunRepository.isUnmarked("p.item_index"));
+
+    private static final String LYING = """
+        ? WHERE p.state IN ('ASIDE', 'MEASURE', 'FETCH') AND r.status = 'released'
+          AND (r.addressee = ? OR p.reasons = 'PUT_ASIDE' AND r.custodian = ? AND r.addressee = '')""";
+    private static final Sql GOODS = Sql.of("IF(p.unit_id = '', CONCAT(p.ref, '/', p.item_index), p.unit_id)");
+    private static final String ROWS = """
+        SELECT g.*, (SELECT name FROM product WHERE id = g.product) AS part,
+               COALESCE((SELECT name FROM partner WHERE party_id = g.sender), '') AS supplier,
+               (SELECT name FROM receiving_gate WHERE id = g.gate) AS gate_name
+        FROM (SELECT ? AS goods, MIN(p.ref) AS ref, MIN(p.item_index) AS item, COUNT(*) AS parts, MIN(p.state) AS state,
+                     GROUP_CONCAT(DISTINCT NULLIF(p.reasons, '') SEPARATOR ' ') AS reasons, MAX(p.findings) AS findings,
+                     MIN(p.product_id) AS product, MIN(p.sender) AS sender, MIN(p.gate_id) AS gate,
+                     MAX(p.scan_id) AS scan, MAX(p.changed_at) AS since
+              FROM ? AND ? GROUP BY goods) g""";
+
+    /**
+     * A part, or a unit with its parts.
+     *
+     * @param goods ref/index, or the unit's id
+     * @param label the code or number that is printed on it
+     * @param scan the decision that a second person can overrule, or ""
+     * @param asked whether a request to let it in waits
+     */
+    public record WaitingPart(
+            String goods,
+            String label,
+            Origin origin,
+            int parts,
+            PartState state,
+            List<Reason> reasons,
+            List<Finding> findings,
+            String scan,
+            boolean asked,
+            long since) {
+        public boolean isUnit() {
+            return !goods.contains("/");
+        }
+
+        /** What is to be done next: MEASURE, FETCH, SAMPLE, TAKE_OUT or DECIDE. */
+        public String errand() {
+            if (state != PartState.ASIDE) {
+                return state.name();
+            }
+            if (reasons.contains(Reason.SAMPLE_IN_UNIT)) {
+                return "SAMPLE";
+            }
+            return reasons.contains(Reason.ACCEPTED_OFFLINE) ? "TAKE_OUT" : "DECIDE";
+        }
+
+        public boolean canBeOpened() {
+            return isUnit() && !reasons.contains(Reason.PUT_ASIDE);
+        }
+
+        /** What a request to let it in names: its decision, the part if it came out of a unit without one, or "" when none can be made. */
+        public String letInBy() {
+            return scan.isEmpty()
+                            && !isUnit()
+                            && state == PartState.ASIDE
+                            && GateDecision.because(reasons).isOverridable()
+                    ? goods
+                    : scan;
+        }
+    }
+
+    /** The names of the part number, its sender and the gate. */
+    public record Origin(String part, String supplier, String gate) {}
+
+    private final Databases databases;
+    private final FactFinding finding;
+    private final RevealingCodes revealing;
+    private final UnitLabelRepository unitLabelRepository;
+    private final CurrentUser user;
+
+    @Inject
+    WaitingPartQueries(
+            Databases databases, FactFinding finding, RevealingCodes revealing, UnitLabelRepository unitLabelRepository, CurrentUser user) {
+        this.databases = databases;
+        this.finding = finding;
+        this.revealing = revealing;
+        this.unitLabelRepository = unitLabelRepository;
+        this.user = user;
+    }
+
+    /** The tables and the condition for the rows {@code p} of the parts that lie at a gate now, with their runs {@code r}. */
+    public static Sql lying(String brandParty) {
+        return Sql.of(LYING, WITH_RUNS, brandParty, brandParty);
+    }
+
+    /** The number of parts and units that lie at any gate. */
+    public long count() {
+        OwnParties self = finding.self(user.required().organisation());
+        return databases.of(
+                self.organisation(),
+                Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))::number);
+    }
+
+    /** What lies at any gate, newest first; the first page is 1. */
+    public List<WaitingPart> page(int page) {
+        return list(Sql.of("TRUE"), Sql.of("since DESC, ref, item LIMIT ? OFFSET ?", ROWS_MAX, (page - 1L) * ROWS_MAX));
+    }
+
+    public ListRows<WaitingPart> page(ListQuery query) {
+        OwnParties self = finding.self(user.required().organisation());
+        SqlList list = new SqlList(
+                        "goods",
+                        Sql.of(
+                                "(" + ROWS + ") lying WHERE ?",
+                                GOODS,
+                                lying(self.brandParty()),
+                                true,
+                                SqlList.containing(query.text(), "part, supplier, gate_name")),
+                        "since DESC, ref, item")
+                .sortable("part", "part")
+                .sortable("items", "parts")
+                .sortable("when", "since");
+        return databases
+                .of(self.organisation(), session -> list.keys(session, query))
+                .load(goods -> list(Sql.of("? IN (?)", GOODS, goods), Sql.of("FIELD(goods, ?)", goods)));
+    }
+
+    /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
+    public Optional<List<WaitingPart>> errands(String gate) {
+        return databases
+                .of(
+                        user.required().organisation(),
+                        session -> Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate))))
+                .map(found -> list(
+                        Sql.of(
+                                "p.gate_id = ? AND (p.state <> 'ASIDE' OR p.reasons REGEXP 'ACCEPTED_OFFLINE|SAMPLE_IN_UNIT')",
+                                found.id()),
+                        Sql.of("since DESC, ref, item LIMIT ?", ROWS_MAX)));
+    }
+
+    private List<WaitingPart> list(Sql wanted, Sql order) {
+        OwnParties self = finding.self(user.required().organisation());
+        return databases.of(self.organisation(), session -> {
+            List<String> asked = Sql.of(
+                            "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
+                            OverridingDecisions.KIND)
+                    .texts(session);
+            return Sql.of(ROWS + " ORDER BY ?", GOODS, lying(self.brandParty()), wanted, order)
+                    .list(session, row -> read(session, row, asked));
+        });
+    }
+
+    private WaitingPart read(Session session, ResultSet row, List<String> asked) throws SQLException {
+        String goods = row.getString("goods");
+        boolean loose = goods.contains("/");
+        String label = loose
+                ? printed(session, row.getString("ref"), row.getInt("item"))
+                : unitLabelRepository.sscc(session, goods).orElse(goods);
+        List<String> named =
+                List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
+        PartState state = PartState.valueOf(row.getString("state"));
+        String scan = Optional.ofNullable(session.find(GateScan.class, row.getString("scan")))
+                .filter(found -> loose
+                        && state == PartState.ASIDE
+                        && found.item().isPresent()
+                        && found.judged().isOverridable())
+                .map(GateScan::id)
+                .orElse("");
+        return new WaitingPart(
+                goods,
+                label,
+                new Origin(row.getString("part"), row.getString("supplier"), row.getString("gate_name")),
+                row.getInt("parts"),
+                state,
+                Arrays.stream(Reason.values())
+                        .filter(reason -> reason != Reason.IN_UNIT && named.contains(reason.name()))
+                        .toList(),
+                Finding.read(row.getString("findings")),
+                scan,
+                asked.contains(goods),
+                row.getLong("since"));
+    }
+
+    private String printed(Session session, String ref, int index) {
+        RevealingCodes.RevealedCodes codes =
+                revealing.openOwn(session, user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
+        return codes.serial(session, index)
+                .map(PrintedSerial::text)
+                .orElseGet(() -> codes.code(index).value());
+    }
+}

@@ -1,0 +1,31 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Pages through an organisation's submissions. */
+@ApplicationScoped
+public class OutboxHistoryQueries {
+    private final Databases databases;
+
+    @Inject
+    OutboxHistoryQueries(Databases databases) {
+        this.databases = databases;
+    }
+
+    /** The rows with a smaller id that are in one of these states, newest first. */
+    public List<OutboxRow> before(OrganisationId organisation, long id, List<OutboxRow.State> states, int rowsMax) {
+        return databases.of(
+                organisation,
+                session -> session.createQuery(
+                                "from OutboxRow r where r.id < :id and r.state in (:states) order by r.id desc",
+                                OutboxRow.class)
+                        .setParameter("id", id)
+                        .setParameterList("states", states)
+                        .setMaxResults(rowsMax)
+                        .list());
+    }
+}

@@ -1,0 +1,275 @@
+package com.jitrace.app.sync.outbox;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Refusal;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.signing.SignedBatch;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.hibernate.Session;
+
+/** The rows of an outbox that are not final, refused or held, in the caller's transaction. Rows that share a signed batch change together. */
+record OutboxRepository(Session session) {
+    /** The {@code open_item} of an open row that does anything but sell items with one index. */
+    static final int NO_SINGLE_ITEM = -1;
+
+    /** The {@code sold_ref} of a basket: a row that only sells, but items of several batches of codes. */
+    static final String SEVERAL_BATCHES = "*";
+
+    /** Searching the text of each basket for more batches would take longer than reading all baskets. */
+    private static final int SEARCHED_BATCHES_MAX = 20;
+
+    /** For more ranges, the pending single sales between them are read too. */
+    private static final int SEARCHED_RANGES_MAX = 64;
+
+    private static final int DETAIL_CHARACTERS_MAX = 500;
+    private static final String IS_OPEN = "state IN ('WAITING', 'SUBMITTED')";
+
+    /** Without the hint the server may read the whole table in the order of its ids. */
+    private static final String OPEN = " FROM outbox FORCE INDEX (outbox_state) WHERE " + IS_OPEN;
+
+    /**
+     * A signed batch, or a row that is not signed yet.
+     *
+     * @param id of its first row
+     * @param batchId "" while it is not signed
+     * @param notAfter the last time of a block that may hold it
+     * @param onlySells whether it may share a batch, and may overtake one
+     */
+    record Head(
+            long id,
+            String partyId,
+            String batchId,
+            boolean submitted,
+            long notAfter,
+            boolean onlySells,
+            long openSince) {
+        boolean isSigned() {
+            return !batchId.isEmpty();
+        }
+    }
+
+    /** @param characters of its statements as they are stored */
+    record Decision(
+            long id,
+            String partyId,
+            List<Statement> statements,
+            int characters,
+            boolean onlySells,
+            String subject,
+            String createdBy) {}
+
+    boolean any() {
+        return Sql.of("SELECT EXISTS (SELECT 1" + OPEN + ")").number(session) == 1;
+    }
+
+    /** A decision as it is stored. */
+    record Unparsed(String partyId, String statements) {
+        Outbox.OnTheWay parse() {
+            return new Outbox.OnTheWay(partyId, StatementText.read(statements));
+        }
+    }
+
+    List<Unparsed> decisions(List<BatchItems> items, int rowsMax) {
+        Map<String, IntSummaryStatistics> ends = new TreeMap<>();
+        for (BatchItems some : items) {
+            IntSummaryStatistics ofBatch = ends.computeIfAbsent(some.batch(), first -> new IntSummaryStatistics());
+            ofBatch.accept(some.ranges().ranges().getFirst().first());
+            ofBatch.accept(some.ranges().last());
+        }
+        List<Sql> wanted = new ArrayList<>(List.of(Sql.of("sold_ref = ''")));
+        ends.forEach((ref, hull) -> wanted.add(Sql.of(
+                "sold_first <= ? AND sold_last >= ? AND (sold_ref = ? OR ?)",
+                hull.getMax(),
+                hull.getMin(),
+                ref,
+                Sql.of("sold_ref = ?", SEVERAL_BATCHES)
+                        .andIf(
+                                ends.size() <= SEARCHED_BATCHES_MAX,
+                                "statements LIKE ?",
+                                Sql.containing('"' + ref + '"')))));
+        List<Sql> indexed = new ArrayList<>(List.of(Sql.of("open_item = ?", NO_SINGLE_ITEM)));
+        List<Ranges.Range> ranges =
+                items.stream().flatMap(some -> some.ranges().ranges().stream()).toList();
+        if (ranges.size() <= SEARCHED_RANGES_MAX) {
+            ranges.forEach(range -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", range.first(), range.last())));
+        } else {
+            ends.values()
+                    .forEach(hull -> indexed.add(Sql.of("open_item BETWEEN ? AND ?", hull.getMin(), hull.getMax())));
+        }
+        return Sql.of(
+                        "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE (?) AND "
+                                + IS_OPEN + " AND (?) ORDER BY id LIMIT ?",
+                        Sql.joined(" OR ", indexed),
+                        Sql.joined(" OR ", wanted),
+                        rowsMax)
+                .list(session, row -> new Unparsed(row.getString(1), row.getString(2)));
+    }
+
+    List<Unparsed> ofParty(String partyId, boolean withSales) {
+        return Sql.of(
+                        "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE ? AND " + IS_OPEN
+                                + " AND party_id = ? ORDER BY id",
+                        withSales
+                                ? Sql.of("open_item >= ?", NO_SINGLE_ITEM)
+                                : Sql.of("open_item = ? AND sold_ref = ''", NO_SINGLE_ITEM),
+                        partyId)
+                .list(session, Unparsed.class);
+    }
+
+    /** Oldest first. */
+    List<Head> heads(Set<Long> except, int rowsMax) {
+        return Sql.of(
+                        "SELECT id, party_id, COALESCE(batch_id, ''), state = 'SUBMITTED', not_after, sold_ref <> '', GREATEST(created_at, resumed_at)"
+                                + OPEN + " AND ? ORDER BY id LIMIT ?",
+                        Sql.of("first_entry = 0").andIf(!except.isEmpty(), "id NOT IN (?)", except),
+                        rowsMax)
+                .list(
+                        session,
+                        row -> new Head(
+                                row.getLong(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getBoolean(4),
+                                row.getLong(5),
+                                row.getBoolean(6),
+                                row.getLong(7)));
+    }
+
+    /** Those of these rows that are still open and not signed, oldest first. Only the holder of the locked lease may ask. */
+    List<Decision> unsigned(List<Long> ids) {
+        return read(ids, Sql.of("batch_id IS NULL"));
+    }
+
+    /** The open rows of a batch, locked, oldest first. */
+    List<Decision> of(String batchId) {
+        return read(ids(List.of(batchId)), Sql.of("batch_id = ?", batchId));
+    }
+
+    private List<Decision> read(List<Long> ids, Sql condition) {
+        return Sql.of(
+                        "SELECT id, party_id, statements, sold_ref <> '', subject, created_by FROM outbox FORCE INDEX (PRIMARY) WHERE id IN (?) AND ? AND "
+                                + IS_OPEN + " ORDER BY id FOR UPDATE",
+                        ids,
+                        condition)
+                .list(session, row -> {
+                    String text = row.getString(3);
+                    return new Decision(
+                            row.getLong(1),
+                            row.getString(2),
+                            StatementText.read(text),
+                            text.length(),
+                            row.getBoolean(4),
+                            row.getString(5),
+                            row.getString(6));
+                });
+    }
+
+    /** The number of rows in these batches. */
+    int count(List<String> batchIds) {
+        return ids(batchIds).size();
+    }
+
+    /** The first of these batches, and the others up to this size; only those that are still open. */
+    List<SignedBatch> bytes(List<Head> batches, int bytesOfOthersMax) {
+        return Sql.of(
+                        "SELECT signed_batch FROM outbox FORCE INDEX (PRIMARY) WHERE ? AND (id = ? OR LENGTH(signed_batch) <= ?)",
+                        stillOpen(batches),
+                        batches.getFirst().id(),
+                        bytesOfOthersMax)
+                .list(session, row -> BatchBytes.read(row.getBytes(1)));
+    }
+
+    private static Sql stillOpen(List<Head> batches) {
+        return Sql.of(
+                "id IN (?) AND batch_id IN (?) AND " + IS_OPEN,
+                batches.stream().map(Head::id).toList(),
+                batches.stream().map(Head::batchId).toList());
+    }
+
+    void signed(List<Decision> decisions, SignedBatch batch, long notAfter, long now) {
+        List<Sql> places = new ArrayList<>();
+        int place = 0;
+        for (Decision decision : decisions) {
+            places.add(Sql.of("WHEN ? THEN ?", decision.id(), place));
+            place += decision.statements().size();
+        }
+        Sql.of(
+                        "UPDATE outbox FORCE INDEX (PRIMARY) SET state = 'WAITING', batch_id = ?, not_after = ?, changed_at = ?, first_entry = CASE id ? END, signed_batch = IF(id = ?, ?, NULL) WHERE id IN (?)",
+                        batch.batchId(),
+                        notAfter,
+                        now,
+                        Sql.joined(" ", places),
+                        decisions.getFirst().id(),
+                        BatchBytes.write(batch),
+                        decisions.stream().map(Decision::id).toList())
+                .execute(session);
+    }
+
+    /** Removes the signature after the batch expired without being certified; the statements will be signed again. */
+    void unsign(String batchId, long now) {
+        change(
+                List.of(batchId),
+                Sql.of("state = 'WAITING', batch_id = NULL, signed_batch = NULL, not_after = 0, first_entry = 0"),
+                now);
+    }
+
+    /** Only the first row of each is marked, because only it is asked. */
+    void submitted(List<Head> batches, long now) {
+        Sql.of(
+                        "UPDATE outbox FORCE INDEX (PRIMARY) SET state = 'SUBMITTED', changed_at = ? WHERE ?",
+                        now,
+                        stillOpen(batches))
+                .execute(session);
+    }
+
+    /** The chain has the signed bytes from now on. */
+    void madeFinal(List<String> batchIds, long height, long now) {
+        change(
+                batchIds,
+                Sql.of("state = 'FINAL', open_item = NULL, height = ?, signed_batch = NULL", height),
+                now,
+                Sql.of("state <> 'FINAL'"));
+    }
+
+    /** @param refusal whose entry is counted from the decision's first statement */
+    void refused(Decision decision, Refusal refusal, long now) {
+        String text = (refusal.entry() >= 0 ? "entry " + refusal.entry() + ": " : "") + refusal.detail();
+        Sql.of(
+                        "UPDATE outbox SET state = 'REFUSED', open_item = NULL, reason = ?, detail = ?, signed_batch = NULL, changed_at = ? WHERE id = ?",
+                        refusal.reason().name(),
+                        text.substring(0, Math.min(text.length(), DETAIL_CHARACTERS_MAX)),
+                        now,
+                        decision.id())
+                .execute(session);
+    }
+
+    private void change(List<String> batchIds, Sql changes, long now) {
+        change(batchIds, changes, now, Sql.of(IS_OPEN));
+    }
+
+    /** Locks by id, because a lock in the index of batches would hold up new rows. The conditions are asked again of the locked rows. */
+    private void change(List<String> batchIds, Sql changes, long now, Sql condition) {
+        List<Long> ids = batchIds.isEmpty() ? List.of() : ids(batchIds);
+        if (!ids.isEmpty()) {
+            Sql.of(
+                            "UPDATE outbox FORCE INDEX (PRIMARY) SET ?, changed_at = ? WHERE id IN (?) AND batch_id IN (?) AND ?",
+                            changes,
+                            now,
+                            ids,
+                            batchIds,
+                            condition)
+                    .execute(session);
+        }
+    }
+
+    private List<Long> ids(List<String> batchIds) {
+        return Sql.of("SELECT id FROM outbox WHERE batch_id IN (?)", batchIds).list(session, row -> row.getLong(1));
+    }
+}

@@ -1,0 +1,57 @@
+package com.jitrace.app.sync.projection;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.chain.entry.Issue;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Finds the organisation that issued a batch of codes; a projection of the chain in the control database. */
+@ApplicationScoped
+public class BatchOwnerRepository {
+    private static final long KNOWN_MAX = 100_000;
+
+    private final Databases databases;
+
+    /** Only found owners are cached: they never change, while an unknown reference may be issued in the next block. */
+    private final Cache<String, OrganisationId> known =
+            Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
+
+    @Inject
+    BatchOwnerRepository(Databases databases) {
+        this.databases = databases;
+    }
+
+    /** The organisation that issued the batch; empty when the chain has no such batch, or its issuer is no organisation of this platform. */
+    public Optional<OrganisationId> owner(String ref) {
+        Optional<OrganisationId> before = Optional.ofNullable(known.getIfPresent(ref));
+        Optional<OrganisationId> owner = before.or(() -> databases.readControl(session ->
+                Optional.ofNullable(session.find(BatchReference.class, ref)).map(BatchReference::organisation)));
+        owner.ifPresent(organisation -> known.put(ref, organisation));
+        return owner;
+    }
+
+    long height() {
+        return databases.control(
+                session -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
+    }
+
+    /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
+    static void apply(Session session, BlockPart block) {
+        for (EntryPosition line : block.entries()) {
+            if (line.statement() instanceof Issue issue) {
+                Party brand = session.find(Party.class, issue.brand());
+                if (brand != null) {
+                    session.persist(new BatchReference(issue.batch(), brand.organisation(), block.height()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Reads and writes the steps of items without Hibernate, which would cost more than the database does for each sale and verdict. */
+public record ItemEventRepository(Session session) {
+    private static final String DETAILS = "act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
+            + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time, doc";
+    private static final String COLUMNS = "leaf_index, part, ref, first_index, last_index, " + DETAILS;
+
+    private static final int BITS_PER_LEVEL = 4;
+
+    /** Enough for the largest batch. */
+    private static final int LEVEL_MAX = 7;
+
+    /** Steps below this level are short: they have up to {@link #SHORT_ITEMS_MAX} items. */
+    private static final int LONG_LEVEL_MIN = 2;
+
+    private static final int SHORT_ITEMS_MAX = 1 << (BITS_PER_LEVEL * (LONG_LEVEL_MIN - 1));
+
+    public record MovedItems(long leafIndex, String ref, int firstIndex, int lastIndex) {
+        public boolean areFew() {
+            return lastIndex - firstIndex < SHORT_ITEMS_MAX;
+        }
+    }
+
+    public void insert(List<ItemEvent> events) {
+        SimilarRows rows = new SimilarRows();
+        events.forEach(event ->
+                rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
+        rows.insert(
+                session,
+                "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
+                "");
+    }
+
+    /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
+    List<ItemEvent> of(String ref, int index, int rowsMax) {
+        return overlapping(ref, new Run.Span(index, index), 0, rowsMax);
+    }
+
+    /** The long steps that concern any of these items, oldest first. */
+    public List<ItemEvent> longSteps(String ref, Run.Span items, int rowsMax) {
+        return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
+    }
+
+    /** The items of the short steps in or just before this span. */
+    public List<Run.Span> shortSteps(String ref, Run.Span items, int rowsMax) {
+        return Sql.of(
+                        "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND span_level IN (0, 1) AND first_index BETWEEN ? AND ? LIMIT ?",
+                        ref,
+                        items.first() - SHORT_ITEMS_MAX,
+                        items.last(),
+                        rowsMax)
+                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
+    }
+
+    /** The items of the steps after a log index, in its order. */
+    public List<MovedItems> movedAfter(long leaf, int rowsMax) {
+        return Sql.of(
+                        "SELECT leaf_index, ref, first_index, last_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
+                        leaf,
+                        rowsMax)
+                .list(session, MovedItems.class);
+    }
+
+    private List<ItemEvent> overlapping(String ref, Run.Span items, int levelMin, int rowsMax) {
+        List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
+                .mapToObj(level -> Sql.of(
+                        "span_level = ? AND first_index BETWEEN ? AND ?",
+                        level,
+                        items.first() + 1 - (1 << (BITS_PER_LEVEL * level)),
+                        items.last()))
+                .toList();
+        return Sql.of(
+                        "SELECT " + COLUMNS
+                                + " FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (?) AND last_index >= ? ORDER BY leaf_index, part LIMIT ?",
+                        ref,
+                        Sql.joined(" OR ", levels),
+                        items.first(),
+                        rowsMax)
+                .list(session, ItemEventRepository::read);
+    }
+
+    /** The steps up to a log index that may concern these ascending spans, oldest first. */
+    public List<ItemEvent> near(String ref, List<Run.Span> spans, long leafMax) {
+        List<Sql> ranges = new ArrayList<>();
+        for (int level = 0; level <= LEVEL_MAX; level++) {
+            int reach = (1 << (BITS_PER_LEVEL * level)) - 1;
+            int from = spans.getFirst().first() - reach;
+            for (int i = 0; i < spans.size(); i++) {
+                int next = i + 1 < spans.size() ? spans.get(i + 1).first() - reach : Integer.MAX_VALUE;
+                if (next > spans.get(i).last()) {
+                    ranges.add(Sql.of(
+                            "span_level = ? AND first_index BETWEEN ? AND ?",
+                            level,
+                            from,
+                            spans.get(i).last()));
+                    from = next;
+                }
+            }
+        }
+        return Sql.of(
+                        "SELECT " + COLUMNS
+                                + " FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (?) AND last_index >= ? AND leaf_index <= ? ORDER BY leaf_index, part",
+                        ref,
+                        Sql.joined(" OR ", ranges),
+                        spans.getFirst().first(),
+                        leafMax)
+                .list(session, ItemEventRepository::read);
+    }
+
+    /** The next steps of all items, in the order of the log. */
+    public List<ItemEvent> after(ItemEvent.Id last, int rowsMax) {
+        return Sql.of(
+                        "SELECT " + COLUMNS
+                                + " FROM rm_event WHERE leaf_index > ? OR leaf_index = ? AND part > ? ORDER BY leaf_index, part LIMIT ?",
+                        last.leafIndex(),
+                        last.leafIndex(),
+                        last.part(),
+                        rowsMax)
+                .list(session, ItemEventRepository::read);
+    }
+
+    /** The newest steps of all items, newest first. */
+    public List<ItemEvent> newest(int rowsMax) {
+        return Sql.of("SELECT " + COLUMNS + " FROM rm_event ORDER BY leaf_index DESC, part DESC LIMIT ?", rowsMax)
+                .list(session, ItemEventRepository::read);
+    }
+
+    /** The log index of the newest step; 0 without any. */
+    public long lastLeaf() {
+        return Sql.of("SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event").number(session);
+    }
+
+    /** A position before the first step whose block is not older than this time. The times of blocks rise with the log, so it is found by halving. */
+    public ItemEvent.Id before(long blockTime) {
+        long low = 0;
+        long high = lastLeaf() + 1;
+        while (low < high) {
+            long middle = (low + high) / 2;
+            if (after(new ItemEvent.Id(middle, -1), 1).stream().anyMatch(next -> next.blockTime() < blockTime)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return new ItemEvent.Id(low, -1);
+    }
+
+    /** The number of hex digits of the distance from its first item to its last. */
+    private static int level(ItemEvent event) {
+        return Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(event.last() - event.first()), BITS_PER_LEVEL);
+    }
+
+    private static List<Object> commonValues(ItemEvent event) {
+        ItemState prior = event.prior();
+        return List.of(
+                event.leafIndex(),
+                event.ref(),
+                event.act(),
+                event.author(),
+                event.toParty(),
+                event.entry(),
+                event.packedIn(),
+                event.viaUnit(),
+                event.ownerKey(),
+                event.fromParty(),
+                prior.status(),
+                prior.custodian(),
+                prior.addressee(),
+                prior.place(),
+                prior.region(),
+                prior.unit(),
+                prior.lot(),
+                event.capturedAt(),
+                event.country(),
+                event.region(),
+                event.opening(),
+                event.height(),
+                event.blockTime(),
+                event.doc());
+    }
+
+    private static ItemEvent read(ResultSet row) throws SQLException {
+        ItemEvent.Id id = new ItemEvent.Id(row.getLong(1), row.getInt(2));
+        ItemState.Custody custody = new ItemState.Custody(row.getString(15), row.getString(16), row.getString(17));
+        return new ItemEvent(
+                        id,
+                        row.getString(3),
+                        row.getInt(4),
+                        row.getInt(5),
+                        row.getString(6),
+                        row.getString(7),
+                        row.getString(8))
+                .of(row.getString(9), row.getString(10), row.getString(11))
+                .naming(row.getString(12))
+                .inPlaceOf(row.getString(13))
+                .withDoc(row.getString(27))
+                .found(new ItemState(
+                        row.getString(14), custody, row.getString(18), row.getString(19), row.getString(20)))
+                .at(
+                        new ItemEvent.Circumstances(
+                                row.getLong(21), row.getString(22), row.getString(23), row.getString(24)),
+                        row.getLong(25),
+                        row.getLong(26));
+    }
+
+    /** The refs of the organisation's batches of which some item has such a step, newest first. Unlike EXISTS, the subquery cannot become a scan of all steps. */
+    public List<String> ownBatchesWith(String act) {
+        return Sql.of(
+                        "SELECT b.ref FROM rm_batch b WHERE (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_act) WHERE e.ref = b.ref AND e.act = ? LIMIT 1) ORDER BY b.leaf_index DESC",
+                        act)
+                .texts(session);
+    }
+}

@@ -1,0 +1,254 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.hibernate.Session;
+
+/** Queries about which parts are built into which items, in the caller's transaction. */
+public record PartQueries(Session session) {
+    /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
+    public List<PartUse> partsOf(String ref, int index, int rowsMax) {
+        return partsOf(ref, new Run.Span(index, index), rowsMax);
+    }
+
+    /** The same for a range of items, item by item. */
+    public List<PartUse> partsOf(String ref, Run.Span items, int rowsMax) {
+        return session.createQuery(
+                        "from PartUse p where p.parentRef = :ref and p.parentIndex between :first and :last"
+                                + " order by p.parentIndex, p.id.leafIndex, p.id.partRef, p.id.partFirst",
+                        PartUse.class)
+                .setParameter("ref", ref)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    /**
+     * Every item into which the parts are or were built, in the order of the parts' indices; at most {@code rowsMax} rows. A part is in one item at
+     * a time. So, of the rows that begin before the first part, only those already taken out and the last one still inside can contain it.
+     */
+    public List<PartUse> usesOf(String ref, Run.Span parts, int rowsMax) {
+        List<PartUse> uses = new ArrayList<>(session.createQuery(
+                        "from PartUse p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
+                                + " and p.partLast >= :first order by p.id.partFirst, p.id.leafIndex",
+                        PartUse.class)
+                .setParameter("ref", ref)
+                .setParameter("first", parts.first())
+                .setMaxResults(rowsMax)
+                .list());
+        lastBefore(ref, parts.first()).ifPresent(uses::add);
+        uses.addAll(session.createQuery(
+                        "from PartUse p where p.id.partRef = :ref and p.id.partFirst between :first and :last"
+                                + " order by p.id.partFirst",
+                        PartUse.class)
+                .setParameter("ref", ref)
+                .setParameter("first", parts.first())
+                .setParameter("last", parts.last())
+                .setMaxResults(rowsMax)
+                .list());
+        return uses.size() > rowsMax ? uses.subList(0, rowsMax) : uses;
+    }
+
+    /** The row of parts still inside an item that begins before the index and contains it. */
+    private Optional<PartUse> lastBefore(String ref, int index) {
+        return session.createQuery(
+                        "from PartUse p where p.id.partRef = :ref and p.outLeaf = 0 and p.id.partFirst < :index"
+                                + " order by p.id.partFirst desc",
+                        PartUse.class)
+                .setParameter("ref", ref)
+                .setParameter("index", index)
+                .setMaxResults(1)
+                .uniqueResultOptional()
+                .filter(use -> use.parts().last() >= index);
+    }
+
+    /** Receives the first and last index of the parts in a row, and the item that contains them. */
+    @FunctionalInterface
+    public interface Bond {
+        void is(int first, int last, String parentRef, int parentIndex);
+    }
+
+    /** Reads the items that now contain one of these parts, or a range of parts near them; without entities, for sums over many rows. */
+    public void insideNow(String ref, BitSet parts, Bond bond) {
+        Sql query = Sql.of(
+                """
+                SELECT part_first, part_last, parent_ref, parent_index FROM rm_part FORCE INDEX (rm_part_inside)
+                WHERE part_ref = ? AND out_leaf = 0 AND ? AND part_first < ? AND part_first >= COALESCE(
+                  (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""",
+                ref,
+                RunQueries.mayOverlap("part_first", "part_last", parts),
+                parts.length(),
+                ref,
+                parts.nextSetBit(0));
+        query.stream(session, row -> {
+            bond.is(row.getInt(1), row.getInt(2), row.getString(3), row.getInt(4));
+            return true;
+        });
+    }
+
+    /** Parts first…last of a batch that are in the item with this index. */
+    public record CodedContent(int item, String ref, int first, int last) {}
+
+    /** Pieces without codes that are in the item with this index. */
+    public record CountedContent(int item, String product, String lot) {}
+
+    /** Parts first…last that are in some item, and the party that built them in. */
+    public record Fitting(int first, int last, String party) {}
+
+    public List<CodedContent> codedContents(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT parent_index, part_ref, part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index BETWEEN ? AND ? AND out_leaf = 0",
+                        ref,
+                        items.first(),
+                        items.last())
+                .list(session, row -> new CodedContent(row.getInt(1), row.getString(2), row.getInt(3), row.getInt(4)));
+    }
+
+    public List<CountedContent> countedContents(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED), l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
+                                + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
+                        ref + "/%",
+                        items.first(),
+                        items.last())
+                .list(session, row -> new CountedContent(row.getInt(1), row.getString(2), row.getString(3)));
+    }
+
+    /** Those that overlap these parts. */
+    public List<Fitting> fittings(String ref, Run.Span parts) {
+        return Sql.of(
+                        "SELECT part_first, part_last, in_author FROM rm_part WHERE part_ref = ? AND out_leaf = 0 AND part_first <= ? AND part_last >= ?",
+                        ref,
+                        parts.last(),
+                        parts.first())
+                .list(session, row -> new Fitting(row.getInt(1), row.getInt(2), row.getString(3)));
+    }
+
+    /** The same query as {@link #hasContents}, for a cache. */
+    public static final QueryCache.Query<Boolean> HAS_CONTENTS = new QueryCache.Query<>("rm_part", "rm_stock");
+
+    /** Whether anything was built into an item of this batch. */
+    public boolean hasContents(String ref) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM rm_part WHERE parent_ref = ?) OR EXISTS (SELECT 1 FROM rm_stock WHERE holder LIKE ?)",
+                                ref,
+                                ref + "/%")
+                        .number(session)
+                == 1;
+    }
+
+    /** The end of a query for the rows {@code u} of parts that were taken out of an item after its sale. */
+    public static final String USED_PARTS = """
+            FROM rm_part u WHERE u.out_leaf > 0 AND (SELECT SUM(IF(g.act = 'correct', -1, 1)) FROM rm_event g WHERE g.ref = u.parent_ref
+              AND (g.act IN ('sell', 'claim') OR g.act = 'correct' AND g.prior_status = 'sold')
+              AND u.parent_index BETWEEN g.first_index AND g.last_index AND g.leaf_index < u.out_leaf) > 0
+            """;
+
+    /** The indices of a batch's parts that were taken out of a sold item, as far as they are near these. */
+    public BitSet used(String ref, Run.Span parts) {
+        BitSet used = new BitSet();
+        Sql.of(
+                        "SELECT u.part_first, u.part_last " + USED_PARTS
+                                + " AND u.part_ref = ? AND u.part_first <= ? AND u.part_last >= ?",
+                        ref,
+                        parts.last(),
+                        parts.first())
+                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+                .forEach(span -> used.set(span.first(), span.last() + 1));
+        return used;
+    }
+
+    /** Largest number of neighbouring items in one query for counted pieces. */
+    private static final int COUNTED_ITEMS_MAX = 1_000;
+
+    /**
+     * Counted pieces that were built into neighbouring items, in the order of the log; considers the first 1,000 items and returns at most {@code
+     * rowsMax} rows.
+     */
+    public List<StockEvent> countedInto(String ref, Run.Span items, int rowsMax) {
+        List<String> names = IntStream.rangeClosed(items.first(), items.last())
+                .limit(COUNTED_ITEMS_MAX)
+                .mapToObj(index -> ref + "/" + index)
+                .toList();
+        return session.createQuery(
+                        "from StockEvent e where e.toHolder in (:items) order by e.id.leafIndex", StockEvent.class)
+                .setParameterList("items", names)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    /** Parts of a batch that are in an item at present. */
+    public List<PartUse> inside(String ref, Run.Span parts, String parentRef, int parentIndex) {
+        return session.createQuery(
+                        "from PartUse p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
+                                + " and p.outLeaf = 0 and p.id.partFirst <= :last and p.partLast >= :first"
+                                + " order by p.id.partFirst",
+                        PartUse.class)
+                .setParameter("parent", parentRef)
+                .setParameter("index", parentIndex)
+                .setParameter("ref", ref)
+                .setParameter("first", parts.first())
+                .setParameter("last", parts.last())
+                .list();
+    }
+
+    public List<ItemRun> itemsOf(String lot) {
+        return new RunRepository(session).where(Sql.of("r.lot = ?", lot));
+    }
+
+    public Optional<CertifiedLot> lot(String id) {
+        return Optional.ofNullable(session.find(CertifiedLot.class, id));
+    }
+
+    public Optional<CountedStock> stock(String lot, String holder) {
+        return Optional.ofNullable(session.find(CountedStock.class, new CountedStock.Id(lot, holder)));
+    }
+
+    /** Counted parts at a holder, in the order of their lots. */
+    public List<CountedStock> stockAt(String holder) {
+        return session.createQuery(
+                        "from CountedStock s where s.id.holder = :holder order by s.id.lot", CountedStock.class)
+                .setParameter("holder", holder)
+                .list();
+    }
+
+    /** Counted pieces in an item by lot, as far as this organisation may see the entries. */
+    public Map<String, Long> countedIn(String item) {
+        Map<String, Long> pieces = new TreeMap<>();
+        session.createQuery(
+                        "from StockEvent e where e.toHolder = :item or e.fromHolder = :item order by e.id.leafIndex",
+                        StockEvent.class)
+                .setParameter("item", item)
+                .list()
+                .forEach(event -> pieces.merge(
+                        event.lot(),
+                        event.flow().to().equals(item)
+                                ? event.flow().qty()
+                                : -event.flow().qty(),
+                        Long::sum));
+        pieces.values().removeIf(qty -> qty <= 0);
+        return pieces;
+    }
+
+    /** The holders of a lot's pieces; at most {@code rowsMax} rows. */
+    public List<CountedStock> stockOf(String lot, int rowsMax) {
+        return Sql.of("SELECT holder, qty FROM rm_stock WHERE lot = ? ORDER BY holder LIMIT ?", lot, rowsMax)
+                .list(session, row -> new CountedStock(new CountedStock.Id(lot, row.getString(1)), row.getLong(2)));
+    }
+
+    /** The entries that moved a lot's counted pieces, in the order of the log; at most {@code rowsMax} rows. */
+    public List<StockEvent> flowsOf(String lot, int rowsMax) {
+        return session.createQuery("from StockEvent e where e.id.lot = :lot order by e.id.leafIndex", StockEvent.class)
+                .setParameter("lot", lot)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+}

@@ -1,0 +1,355 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.persistence.LockModeType;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+import org.hibernate.query.Query;
+
+/** Queries on the projected rows. They run in the caller's transaction. */
+@ApplicationScoped
+public class ReadModelQueries {
+    private static final int ROWS_MAX = 500;
+
+    public Cursor cursor(Session session) {
+        return session.find(Cursor.class, Cursor.ONLY);
+    }
+
+    /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
+    public Cursor cursorToMove(Session session) {
+        return session.find(Cursor.class, Cursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
+    }
+
+    public Optional<CertifiedParty> party(Session session, String id) {
+        return Optional.ofNullable(session.find(CertifiedParty.class, id));
+    }
+
+    public Optional<CertifiedProduct> product(Session session, String id) {
+        return Optional.ofNullable(session.find(CertifiedProduct.class, id));
+    }
+
+    public Optional<CertifiedBatch> batch(Session session, String ref) {
+        return Optional.ofNullable(session.find(CertifiedBatch.class, ref));
+    }
+
+    public List<CertifiedBatch> batches(Session session) {
+        return session.createQuery("from CertifiedBatch b order by b.leafIndex desc", CertifiedBatch.class)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    /** The batches of a product, ascending. */
+    public List<CertifiedBatch> batchesOf(Session session, String product) {
+        return session.createQuery(
+                        "from CertifiedBatch b where b.productId = :product order by b.leafIndex", CertifiedBatch.class)
+                .setParameter("product", product)
+                .list();
+    }
+
+    public List<CertifiedLicence> licences(Session session) {
+        return session.createQuery("from CertifiedLicence l order by l.until, l.id", CertifiedLicence.class)
+                .setMaxResults(ROWS_MAX)
+                .list();
+    }
+
+    public List<CertifiedAuthorisation> authorisations(Session session) {
+        return session.createQuery("from CertifiedAuthorisation a order by a.from, a.id", CertifiedAuthorisation.class)
+                .list();
+    }
+
+    /** Without those under which the organisation works for other brands, or that it has passed on for them. */
+    public List<CertifiedAuthorisation> authorisationsForOwnGoods(Session session) {
+        List<CertifiedAuthorisation> all = authorisations(session);
+        Set<String> own = Keyring.parties(session);
+        Set<String> forOthers = all.stream()
+                .map(CertifiedAuthorisation::toParty)
+                .filter(own::contains)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(auth -> !forOthers.contains(auth.toParty()) && !forOthers.contains(auth.byParty()))
+                .toList();
+    }
+
+    /** Those that one party was given. */
+    public List<CertifiedAuthorisation> authorisationsOf(Session session, String party) {
+        return session.createQuery(
+                        "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
+                .setParameter("party", party)
+                .list();
+    }
+
+    /** Those that some parties were given. */
+    public List<CertifiedAuthorisation> authorisationsOfAny(Session session, List<String> parties) {
+        return session.createQuery(
+                        "from CertifiedAuthorisation a where a.toParty in (:parties)", CertifiedAuthorisation.class)
+                .setParameterList("parties", parties)
+                .list();
+    }
+
+    /** A value that changes with each block that changes licences, authorisations or recalls. */
+    public static Sql rightsHeight() {
+        return Sql.of("(SELECT rights_height FROM rm_cursor)");
+    }
+
+    /** A condition: the organisation knows an authorisation for this act, in force or not. */
+    public static Sql anyAuthorisationFor(String act) {
+        return Sql.of("EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE ?)", Sql.containing(act));
+    }
+
+    /** The runs of a batch that overlap first…last, ascending. */
+    public List<Run> runs(Session session, String ref, int first, int last) {
+        return RunQueries.READ_MODEL.read(session, ref, List.of(new Run.Span(first, last))).stream()
+                .filter(run -> run.last() >= first && run.first() <= last)
+                .toList();
+    }
+
+    /** Receives a run's first and last index, its status, its custodian and its addressee. */
+    @FunctionalInterface
+    public interface Standing {
+        void is(int first, int last, String status, String custodian, String addressee);
+    }
+
+    /** Reads the runs that have one of these items, and others near them; with few columns, for sums over many runs. */
+    public void standings(Session session, String ref, BitSet items, Standing standing) {
+        Sql query = Sql.of(
+                """
+                SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
+                WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
+                ref,
+                RunQueries.READ_MODEL.startUpTo(ref, items.nextSetBit(0)),
+                items.length() - 1,
+                RunQueries.mayOverlap("first_index", "last_index", items));
+        query.stream(session, row -> {
+            ItemState.Custody custody = new ItemState.Custody(row.getString(4), row.getString(5), "");
+            Run whole = new Run(row.getInt(1), row.getInt(2), new ItemState(row.getString(3), custody, "", "", ""));
+            for (Run run : new StoredRun(ref, whole, row.getLong(6), "").runs()) {
+                standing.is(run.first(), run.last(), run.state().status(), custody.custodian(), custody.addressee());
+            }
+            return true;
+        });
+    }
+
+    /** Every run of a batch, ascending. */
+    public List<Run> runs(Session session, String ref) {
+        return runs(session, ref, 0, Integer.MAX_VALUE);
+    }
+
+    /** How parties have to do with goods. */
+    public enum Side {
+        IN_STOCK("r.custodian IN (?) AND r.addressee = '' AND r.status = 'released'"),
+        INCOMING("r.addressee IN (?)"),
+        SENT("r.custodian IN (?) AND r.addressee <> ''");
+
+        private final String condition;
+
+        Side(String condition) {
+            this.condition = condition;
+        }
+    }
+
+    /** Some of the runs on one side of these parties, by batch and index. */
+    public List<ItemRun> held(Session session, List<String> parties, Side side, int offset, int rowsMax) {
+        return new RunRepository(session).unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
+    }
+
+    /** The first runs of released items that are not sold, built in or destroyed, wherever they are. */
+    public List<ItemRun> unsold(Session session, int runsMax) {
+        return new RunRepository(session).unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
+    }
+
+    /** The runs of items of a production lot. */
+    public List<ItemRun> madeIn(Session session, String lot) {
+        return new RunRepository(session).where(Sql.of("r.lot = ?", lot));
+    }
+
+    /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
+    public ItemState state(Session session, String ref, int index) {
+        return runs(session, ref, index, index).stream()
+                .findFirst()
+                .map(Run::state)
+                .orElse(ItemState.UNTOLD);
+    }
+
+    /** An item's state, and the cursor at which it has it. */
+    public record StateAtCursor(ItemState state, Cursor cursor) {}
+
+    /** Reads both by one statement, so that they agree also outside a transaction. */
+    public StateAtCursor stateAtCursor(Session session, String ref, int index) {
+        return Sql.of(
+                        "SELECT height, block_time, rights_height, ?"
+                                + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
+                        RunQueries.READ_MODEL.columns(),
+                        ref,
+                        ref,
+                        index,
+                        Cursor.ONLY)
+                .list(
+                        session,
+                        row -> new StateAtCursor(
+                                row.getObject("last_index") == null || row.getInt("last_index") < index
+                                        ? ItemState.UNTOLD
+                                        : RunQueries.READ_MODEL.row(row).stateOf(index),
+                                new Cursor(row.getLong(1), row.getLong(2), row.getLong(3))))
+                .getFirst();
+    }
+
+    /** The journey of one item, oldest step first. */
+    public List<ItemEvent> journey(Session session, String ref, int index) {
+        return new ItemEventRepository(session).of(ref, index, ROWS_MAX);
+    }
+
+    /** The entries that commissioned or released some of these items, in the order of their first item. */
+    public List<ItemEvent> makings(Session session, String ref, Run.Span items) {
+        return session.createQuery(
+                        "from ItemEvent e where e.ref = :ref and e.act in ('commission', 'release')"
+                                + " and e.firstIndex <= :last and e.lastIndex >= :first"
+                                + " order by e.firstIndex, e.id.leafIndex, e.id.part",
+                        ItemEvent.class)
+                .setParameter("ref", ref)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .list();
+    }
+
+    /** Log indices of the entries in the journeys of these items. */
+    public List<Long> leavesOf(Session session, String ref, Run.Span items) {
+        return session.createQuery(
+                        "select distinct e.id.leafIndex from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
+                                + " and e.lastIndex >= :first order by e.id.leafIndex",
+                        Long.class)
+                .setParameter("ref", ref)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .list();
+    }
+
+    /** The items that one of these parties commissioned or shipped; the spans may overlap. */
+    public List<Run.Span> handled(Session session, String ref, Run.Span items, Set<String> parties) {
+        return session
+                .createQuery(
+                        "select distinct e.firstIndex, e.lastIndex from ItemEvent e where e.ref = :ref and e.act in"
+                                + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
+                                + " and e.lastIndex >= :first",
+                        Object[].class)
+                .setParameter("ref", ref)
+                .setParameterList("parties", parties)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .list()
+                .stream()
+                .map(ends -> new Run.Span((Integer) ends[0], (Integer) ends[1]))
+                .toList();
+    }
+
+    /** Whether a party holds, held or is the addressee of one of these items. */
+    public boolean concerns(Session session, String ref, Run.Span items, String party) {
+        return runs(session, ref, items.first(), items.last()).stream()
+                        .map(Run::state)
+                        .anyMatch(state -> state.custodian().equals(party)
+                                || state.addressee().equals(party))
+                || session.createQuery(
+                                        "select count(e) from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
+                                                + " and e.lastIndex >= :first and (e.toParty = :party"
+                                                + " or e.author = :party and e.act = 'receive')",
+                                        Long.class)
+                                .setParameter("ref", ref)
+                                .setParameter("first", items.first())
+                                .setParameter("last", items.last())
+                                .setParameter("party", party)
+                                .getSingleResult()
+                        > 0;
+    }
+
+    /**
+     * The steps that one entry made.
+     *
+     * @param entry batch id, colon, index in the batch
+     */
+    public List<ItemEvent> stepsOf(Session session, String entry) {
+        return session.createQuery("from ItemEvent e where e.entry = :entry order by e.id.part", ItemEvent.class)
+                .setParameter("entry", entry)
+                .list();
+    }
+
+    /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
+    public List<Run.Span> touchedSince(Session session, ItemEvent step, long beforeLeaf) {
+        Stream<Run.Span> moved = stepsAfter(session, step.ref(), step.leafIndex()).stream()
+                .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
+                .map(other -> new Run.Span(other.first(), other.last()));
+        Stream<Run.Span> recalled = itemRecalls(session, step.ref()).stream()
+                .filter(flag -> Math.max(flag.leafIndex(), flag.liftedLeaf()) > step.leafIndex())
+                .map(flag -> new Run.Span(flag.target().first(), flag.target().last()));
+        return Stream.concat(moved, recalled).toList();
+    }
+
+    /** The steps of a batch's items after an index of the log. */
+    public List<ItemEvent> stepsAfter(Session session, String ref, long leaf) {
+        return session.createQuery("from ItemEvent e where e.ref = :ref and e.id.leafIndex > :leaf", ItemEvent.class)
+                .setParameter("ref", ref)
+                .setParameter("leaf", leaf)
+                .list();
+    }
+
+    /** Every recall of single items of a batch, lifted or not. */
+    public List<RecallFlag> itemRecalls(Session session, String ref) {
+        return session.createQuery("from RecallFlag r where r.scope = 'items' and r.target = :ref", RecallFlag.class)
+                .setParameter("ref", ref)
+                .list();
+    }
+
+    public List<RecallFlag> recallsInForce(Session session) {
+        return session.createQuery(
+                        "from RecallFlag r where r.liftedAt = 0 order by r.id.leafIndex, r.id.part", RecallFlag.class)
+                .list();
+    }
+
+    /** Recalls in force that concern an item: of its product, its lot, its batch, a unit that contains it, or the item itself. */
+    public List<RecallFlag> recalls(Session session, String product, String ref, int index) {
+        return recalls(session, product, ref, index, state(session, ref, index));
+    }
+
+    /** The same for callers that have read the item's state already. */
+    public List<RecallFlag> recalls(Session session, String product, String ref, int index, ItemState state) {
+        List<String> units = new UnitRepository(session)
+                .around(state.unit()).stream().map(PackedUnit::id).toList();
+        // Hibernate translates a query with a list parameter again each time, and most items are in no unit
+        Query<RecallFlag> query = session.createQuery(
+                        "from RecallFlag r where r.liftedAt = 0 and (r.scope = 'product' and r.target = :product"
+                                + " or r.scope = 'lot' and r.target = :lot"
+                                + (units.isEmpty() ? "" : " or r.scope = 'unit' and r.target in (:units)")
+                                + " or r.scope in ('batch', 'items') and r.target = :ref"
+                                + " and r.firstIndex <= :index and r.lastIndex >= :index) order by r.id.leafIndex",
+                        RecallFlag.class)
+                .setParameter("product", product)
+                .setParameter("lot", state.lot().isEmpty() ? "-" : state.lot())
+                .setParameter("ref", ref)
+                .setParameter("index", index)
+                .setMaxResults(ROWS_MAX);
+        return (units.isEmpty() ? query : query.setParameterList("units", units)).list();
+    }
+
+    @Produces
+    static FeatureUse useOfOwnKey() {
+        return new FeatureUse(Feature.OWN_KEY, "SELECT 1 FROM rm_own_key");
+    }
+
+    @Produces
+    static FeatureUse useOfUnit() {
+        return new FeatureUse(Feature.UNITS, "SELECT 1 FROM rm_unit");
+    }
+
+    @Produces
+    static FeatureUse useOfShipment() {
+        return new FeatureUse(Feature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
+    }
+}

@@ -1,0 +1,70 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Finds the items that the recalls in force cover; in a session on their brand's database. */
+public record RecalledItemQueries(ReadModelQueries model, Session session) {
+    private record Stretch(String ref, int first, int last) {
+        void addTo(Map<String, BitSet> indexesByRef) {
+            indexesByRef.computeIfAbsent(ref, missing -> new BitSet()).set(first, last + 1);
+        }
+    }
+
+    /** The indexes by batch; batches without a recalled item are left out. */
+    public Map<String, BitSet> of(List<String> refs) {
+        Map<String, List<String>> targets = targetsByScope();
+        Map<String, BitSet> all = new HashMap<>();
+        if (targets.isEmpty()) {
+            return all;
+        }
+        Sql.of(
+                        "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) FROM rm_batch b JOIN rm_recall c"
+                                + " ON c.lifted_at = 0 AND c.target IN (b.ref, b.product_id) WHERE b.ref IN (?)"
+                                + " UNION ALL SELECT ref, first_index, last_index FROM rm_run WHERE ref IN (?) AND lot IN (?)",
+                        refs,
+                        refs,
+                        targets.getOrDefault("lot", List.of()))
+                .list(session, row -> new Stretch(row.getString(1), row.getInt(2), row.getInt(3)))
+                .forEach(range -> range.addTo(all));
+        if (targets.containsKey("unit")) {
+            new RunRepository(session)
+                    .unmarkedWhere(Sql.of("r.ref IN (?) AND r.unit IN (?)", refs, units(targets)))
+                    .forEach(row ->
+                            new Stretch(row.ref(), row.run().first(), row.run().last()).addTo(all));
+        }
+        return all;
+    }
+
+    /** The refs of batches with items that are recalled singly, by their lot or by their unit. */
+    public List<String> partlyRecalledBatches() {
+        Map<String, List<String>> targets = targetsByScope();
+        return targets.isEmpty()
+                ? List.of()
+                : Sql.of(
+                                "SELECT ref FROM rm_batch WHERE ref IN (?)"
+                                        + " UNION SELECT ref FROM rm_run WHERE lot IN (?) GROUP BY lot, ref UNION SELECT ref FROM rm_run WHERE unit IN (?)",
+                                targets.getOrDefault("items", List.of()),
+                                targets.getOrDefault("lot", List.of()),
+                                units(targets))
+                        .texts(session);
+    }
+
+    private Map<String, List<String>> targetsByScope() {
+        return model.recallsInForce(session).stream()
+                .map(RecallFlag::target)
+                .collect(Collectors.groupingBy(
+                        RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
+    }
+
+    private List<String> units(Map<String, List<String>> targets) {
+        return targets.getOrDefault("unit", List.of()).stream()
+                .flatMap(unit -> new UnitRepository(session).within(unit).stream())
+                .toList();
+    }
+}

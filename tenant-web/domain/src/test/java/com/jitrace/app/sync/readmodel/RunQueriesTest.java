@@ -1,0 +1,100 @@
+package com.jitrace.app.sync.readmodel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.rules.TestSeed;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class RunQueriesTest {
+    private static final String REF = "7F3KQ";
+    private static final ItemState SOLD = ItemState.UNTOLD.withStatus(ItemState.SOLD);
+
+    private final TestApplication application = TestApplication.running();
+    private final TestOrganisation brand = TestOrganisation.brand(application, "Rows");
+
+    @Test
+    void eachRowKeepsItsValuesWhetherFewOrManyAreLikeIt() {
+        int count = SimilarRows.ROWS_PER_INSERT_MAX + SimilarRows.SIMILAR_ROWS_MIN;
+        List<Run> first = runs(count, 0, number -> number % 500 == 0 ? SOLD.withLot("few") : SOLD.withUnit("it's ?"));
+        assertThat(stored(first)).isEqualTo(first);
+
+        List<Run> replacing = runs(count, 1, number -> SOLD.withRegion(number % 2 == 0 ? "DE-HH" : "FR-GES"));
+        assertThat(stored(replacing)).isEqualTo(replacing);
+    }
+
+    @Test
+    void ofTheRowsOfSingleItemsOnlyTheWantedOnesAreRead() {
+        Random random = new Random(TestSeed.or(62));
+        List<Run> runs = IntStream.range(0, 400)
+                .mapToObj(number -> new Run(3 * number, 3 * number + (number % 9 == 0 ? 2 : 0), SOLD))
+                .toList();
+        stored(runs);
+        runs.forEach(this::buildIn);
+        for (int lowest = 25; lowest < 35; lowest++) {
+            BitSet items = new BitSet();
+            items.set(lowest);
+            random.ints(500, lowest, 1_100).forEach(items::set);
+            List<Integer> wanted =
+                    starts(runs, run -> !items.get(run.first(), run.last() + 1).isEmpty());
+            List<Integer> unwanted = starts(runs, run -> run.first() == run.last() && !items.get(run.first()));
+            assertThat(startsOfRunsAndParts(items))
+                    .allSatisfy(read -> assertThat(read).containsAll(wanted).doesNotContainAnyElementsOf(unwanted));
+        }
+    }
+
+    private static List<Integer> starts(List<Run> runs, Predicate<Run> which) {
+        return runs.stream().filter(which).map(Run::first).toList();
+    }
+
+    private void buildIn(Run parts) {
+        application.the(Databases.class).of(brand.id(), session -> {
+            Sql.of(
+                            "INSERT INTO rm_part (leaf_index, part_ref, part_first, part_last, parent_ref, parent_index, in_leaf)"
+                                    + " VALUES (1, ?, ?, ?, '8F3KQ', 0, 1)",
+                            REF,
+                            parts.first(),
+                            parts.last())
+                    .execute(session);
+            return true;
+        });
+    }
+
+    private List<List<Integer>> startsOfRunsAndParts(BitSet items) {
+        return application.the(Databases.class).of(brand.id(), session -> {
+            List<Integer> ofRuns = new ArrayList<>();
+            List<Integer> ofParts = new ArrayList<>();
+            application
+                    .the(ReadModelQueries.class)
+                    .standings(session, REF, items, (first, last, status, custodian, addressee) -> ofRuns.add(first));
+            new PartQueries(session).insideNow(REF, items, (first, last, parentRef, parentIndex) -> ofParts.add(first));
+            return List.of(ofRuns, ofParts);
+        });
+    }
+
+    private static List<Run> runs(int count, int further, IntFunction<ItemState> state) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> new Run(3 * number, 3 * number + further, state.apply(number)))
+                .toList();
+    }
+
+    private List<Run> stored(List<Run> runs) {
+        return application.the(Databases.class).of(brand.id(), session -> {
+            RunQueries.READ_MODEL.store(
+                    session, runs.stream().map(run -> new StoredRun(REF, run)).toList());
+            return RunQueries.READ_MODEL.read(session, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
+        });
+    }
+}
